@@ -112,7 +112,7 @@ function withoutBroken(pool: Pool): PostgresPool {
   } as PostgresPool;
 }
 
-/** Throws an error again, as a retriable `STORE_UNAVAILABLE` if the database could not be reached or did not respond. */
+/** Throws an error again, as a retriable `STORE_UNAVAILABLE` if the database is unreachable or does not respond. */
 function rethrow(error: unknown): never {
   const { code } = error as { readonly code?: unknown };
   if (code !== undefined && !OUTAGE_CODES.test(String(code))) throw error;

@@ -54,8 +54,8 @@ export interface TableView {
   readonly isPaid: boolean;
   /**
    * True while the result and the payout are only the sequencer's word, because no batch on layer 1 contains them yet.
-   * If the sequencer loses its data in that time, the game resumes and the table sends the player's moves again. Without
-   * the `forcing` option, a result is never confirmed, so this stays true.
+   * If the sequencer loses its data in that time, the game resumes and the table sends the player's moves again.
+   * Without the `forcing` option, a result is never confirmed, so this stays true.
    */
   readonly isProvisional: boolean;
   /** True if this session key cannot play the player's seat, for example because another device took it. */

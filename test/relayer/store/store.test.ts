@@ -825,7 +825,7 @@ describe("Store", () => {
       }
     });
 
-    it("fails with a retriable error if the connection breaks, and with another if the statement is wrong", async () => {
+    it("fails with a retriable error if the connection breaks, but not if the statement is wrong", async () => {
       const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, {
         queryTimeoutMs: SHORT_MS,
       });
