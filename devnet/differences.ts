@@ -26,8 +26,12 @@ export const LOCAL = {
    */
   stake: 0.1,
   /** All local visitors share one IP address, so the per-IP limits are raised here and in the next three sections. */
-  sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, maxFastWithdrawal: 1_000, ipPercent: 100 },
-  web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
+  sponsor: {
+    ...{ gift: 1, dailyGifts: 2_000, dailyGas: 100, maxFastWithdrawal: 1_000 },
+    ...{ ipPercent: 100, accountsPerIp: 10_000, readsPerSecond: 100 },
+  },
+  /** A client token costs almost no work, so that tests stay fast. */
+  web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000, tokenDifficulty: 1, tokensPerIp: 10_000 },
   nostr: { connectionsPerIp: 250 },
   /**
    * Published games are listed without the operator's approval. The rate limit is raised because all visitors share one

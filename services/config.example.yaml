@@ -83,6 +83,11 @@ web:
   # Maximum number of RPC calls per second that are forwarded to the endpoints, for all visitors together. Half of them
   # are reserved for visitors who use at most a tenth of their own limit.
   # totalCallsPerSecond: 100
+  # Average number of attempts that a client needs for the proof of work that buys its client token. Each attempt is
+  # 1,000 iterations of PBKDF2.
+  # tokenDifficulty: 5000
+  # Number of client tokens that one IP address can buy per day at that difficulty. Further ones are ten times harder.
+  # tokensPerIp: 200
   # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
   # e.g. airdrops: rounds
   # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
@@ -126,16 +131,21 @@ sponsor:
   # e.g. port: 7484
   # Separate PostgreSQL database and user for the sponsor. Anyone who can write to its tables can spend its balance.
   # e.g. postgres: postgres://sponsor:password@host:5432/sponsor
-  # On a test network, `gift` is the amount given to a player who cannot afford a wager, and `dailyGifts` is the daily
-  # budget for these gifts. BSC mainnet has no gifts. There, the sponsor opens an account with one wei, which counts as
-  # a ten-thousandth of `dailyGifts`.
-  # gift: 0.005
-  # dailyGifts: 0.2
+  # Maximum number of accounts that the sponsor opens per day, in total and for one IP address. Each costs one wei.
+  # dailyAccounts: 10000
+  # accountsPerIp: 500
+  # On a test network, `gift` is the amount given once to a player who cannot afford a wager, and `dailyGifts` is the
+  # daily budget for these gifts. BSC mainnet has no gifts.
+  # gift: 0.002
+  # dailyGifts: 0.4
   # Daily gas budget for claiming withdrawals, and for fast withdrawals whose fee does not cover their gas. Forced
   # transactions, quests and names each have a separate budget of the same size.
   # dailyGas: 0.02
-  # Percentage of each budget that one IP address can use.
+  # Percentage of the budgets for gifts, quests and names that one IP address can use.
   # ipPercent: 20
+  # Maximum average number of chain reads per second that requests for names and quests can cause together. Requests
+  # to claim withdrawals have a separate limit of the same size.
+  # readsPerSecond: 0.5
   # Flat fee for a fast withdrawal, in addition to 0.1% of the amount. The default covers the gas to pay the withdrawal
   # and claim it later, at 0.1 gwei.
   # exitFee: 0.00003

@@ -22,7 +22,6 @@ import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../sdk/site/playerAccount";
 import { findTable } from "../../sdk/site/lobby";
 import { ask, type Server } from "../../sdk/site/server";
-import { requestFunds } from "../../sdk/site/sponsor";
 import { Table, type TableView } from "../../sdk/site/table";
 import { tablesOffered } from "../../sdk/site/tableSettings";
 import { watch } from "../../sdk/site/watch";
@@ -49,19 +48,28 @@ const PLAYERS: Readonly<Record<GameName, (table: BoardTable, thinkMs?: number) =
 const sampleOf = ({ games }: ReadyNetwork, gameId: number): GameName | undefined =>
   (Object.keys(PLAYERS) as GameName[]).find((name) => games[name] === gameId);
 
+/** Returns a connection with its own `fetcher`, and therefore its own client token and rate limits. */
+const separateClient = ({ fetcher, ...server }: Server): Server => ({
+  ...server,
+  fetcher: (url, init) => fetcher(url, init),
+});
+
 /** A bot that plays the sample games through a site, using the same client code as the web app and the game boards. */
 export class Bot {
   private readonly key = Wallet.createRandom();
   private readonly store = memoryKeyStore();
   readonly address = this.key.address.toLowerCase();
 
+  private readonly server: Server;
+
   constructor(
-    private readonly server: Server,
+    server: Server,
     private readonly thinkMs?: number,
-  ) {}
+  ) {
+    this.server = separateClient(server);
+  }
 
   async enter(stake: bigint): Promise<PlayerAccount> {
-    if (stake > 0n) await requestFunds(this.server, this.address);
     const owner = keyOwner(this.address, async () => this.key.privateKey);
     return enter(this.server, await networkOf(this.server), owner, this.store, stake);
   }
@@ -119,6 +127,7 @@ export async function playBotMatch(origin: string): Promise<readonly string[]> {
     for (const bot of bots) found.push((await (await bot.enter(0n)).account.balance(0))?.amount ?? 0n);
     return found;
   };
+  for (const bot of bots) await bot.enter(stake);
   const before = await nativeBalances();
   const views = await Promise.all(bots.map((bot) => bot.play(ticket, AbortSignal.timeout(TIMEOUT_MS))));
   const due = views.map(

@@ -10,3 +10,30 @@ export const SEAT_SUBJECT = "seat:";
 export const TOKEN_COOKIE = "__Host-client-token";
 /** The query parameter that carries a token when a WebSocket is opened, because browsers cannot set headers there. */
 export const TOKEN_PARAMETER = "token";
+
+/** The path at which a client checks its token (GET) and buys one (POST). Challenges are at `/tokens/challenge`. */
+export const TOKENS_PATH = "/tokens";
+/** The lifetime of a client token in seconds, counted from the time at which its challenge was issued. */
+export const CLIENT_TOKEN_SECONDS = 7 * 86_400;
+/** The time within which a challenge must be solved, in seconds. */
+export const CHALLENGE_SECONDS = 600;
+
+/**
+ * The part of an ALTCHA challenge that a solver needs. The solution is the counter for which PBKDF2 with SHA-256 and
+ * `cost` iterations derives a 32-byte key that starts with `keyPrefix`. The password is `nonce`, followed by the counter
+ * as a big-endian 32-bit integer. Byte strings are hex without a prefix.
+ */
+export interface TokenChallenge {
+  readonly parameters: {
+    readonly nonce: string;
+    readonly salt: string;
+    readonly cost: number;
+    readonly keyPrefix: string;
+  };
+}
+
+/** The solution of a `TokenChallenge`. `derivedKey` is hex without a prefix. */
+export interface TokenSolution {
+  readonly counter: number;
+  readonly derivedKey: string;
+}

@@ -19,7 +19,7 @@ const AGAIN_MS = 15_000;
 /** The text of a friend request, which is displayed by other Nostr clients. */
 const REQUEST = "Let us be friends on COS GameNet.";
 
-export interface ChatOptions extends ChatRealm, Pick<LinkHandlers, "connect"> {
+export interface ChatOptions extends ChatRealm, Pick<LinkHandlers, "connect" | "server"> {
   /** The origin of the site, such as `https://play.example`. */
   readonly origin: string;
   readonly account: string;
@@ -76,9 +76,10 @@ export class Chat {
 
   /** Connects to the Nostr relay, and stays connected until `close` is called. A closed client can be opened again. */
   open(): void {
-    const { origin, secret, connect, onChange, onLine } = this.options;
+    const { origin, secret, connect, server, onChange, onLine } = this.options;
     this.link ??= new ChatLink(origin, secret, {
       connect,
+      server,
       onState: (isConnected) => (isConnected ? this.start() : this.enter("connecting")),
       onFound: (found) => this.hear(found),
       onFriends: (states) => {

@@ -30,7 +30,7 @@ export interface Found {
   readonly number: number;
 }
 
-export interface ChatLinkHandlers extends Pick<LinkHandlers, "connect" | "onState"> {
+export interface ChatLinkHandlers extends Pick<LinkHandlers, "connect" | "server" | "onState"> {
   /** Called with each new event that the Nostr relay has just stored. */
   onFound(found: Found): void;
   onFriends(states: readonly (readonly [key: string, state: FriendState])[]): void;
@@ -56,6 +56,7 @@ export class ChatLink {
   ) {
     this.link = new RelayLink(origin, secret, {
       connect: handlers.connect,
+      server: handlers.server,
       onState: (isConnected) => {
         const kinds = [CHAT_KINDS.wrap, CHAT_KINDS.blocked, CHAT_KINDS.set];
         if (isConnected) this.link.send("REQ", "news", { kinds, limit: 0, before: NEWEST });

@@ -18,7 +18,7 @@ export interface BridgeOptions {
   readonly site: string;
   /** The game's ID, or its path on the site. */
   readonly game: string;
-  /** Folder that stores the bridge's session key and the player's private notes for each table. */
+  /** Folder that stores the bridge's session key, its client token and the player's private notes for each table. */
   readonly data: string;
   readonly port: number;
   readonly say: (line: string) => void;
@@ -30,9 +30,8 @@ export interface BridgeOptions {
  * `signal` aborts. Returns the WebSocket URL.
  */
 export async function bridge({ site, game: path, data, port, say, signal }: BridgeOptions): Promise<string> {
-  const server = serverAt(site);
-  const network = await networkOf(server);
-  const game = await ask<GameWithRules>(server, `/games/${path}`).catch((cause: unknown): never => {
+  const network = await networkOf(serverAt(site));
+  const game = await ask<GameWithRules>(serverAt(site), `/games/${path}`).catch((cause: unknown): never => {
     throw new CommandError(
       `Could not load game ${path} from ${site}. Check the game's ID or path, and that it is published on ` +
         "that site.",
@@ -45,6 +44,7 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
     put: (name, value) => files.save(name, value),
     remove: async () => undefined,
   };
+  const server = { ...serverAt(site), tokenStore: store };
   const name = `bridge:${network.id}:${game.id}`;
   const key = new Wallet((await store.get(name)) ?? Wallet.createRandom().privateKey);
   await store.put(name, key.privateKey);

@@ -1,7 +1,8 @@
 import { queryOf, uploadMs, type NamedBy } from "../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { pause } from "../chain/pause";
-import { ServerError } from "../site/server";
+import { withToken } from "../site/clientToken";
+import { ServerError, type Server } from "../site/server";
 
 /**
  * The error codes that can be temporary, so the upload is retried. `NOT_NAMED` and `OVER_PLEDGE` are included because
@@ -27,6 +28,8 @@ export interface UploadOptions {
    * in total.
    */
   readonly pausesMs?: readonly number[];
+  /** The connection to the site whose client token to use. By default, it is the one that uses the global `fetch`. */
+  readonly server?: Partial<Server>;
 }
 
 /**
@@ -40,12 +43,16 @@ export async function uploadFiles(
   origin: string,
   files: readonly Uint8Array[],
   namedBy: NamedBy,
-  { signal = new AbortController().signal, pausesMs = PAUSES_MS }: UploadOptions = {},
+  { signal = new AbortController().signal, pausesMs = PAUSES_MS, server }: UploadOptions = {},
 ): Promise<void> {
   for (const [cid, file] of new Map(files.map((each) => [fileIdOf(each).cid, each]))) {
     for (let attempt = 0; ; attempt++) {
       signal.throwIfAborted();
-      const failure = await put(`${origin}/files/${cid}?${queryOf(namedBy)}`, file, signal);
+      const failure = await withToken(
+        { fetcher: fetch, ...server, origin },
+        (headers) => put(`${origin}/files/${cid}?${queryOf(namedBy)}`, headers, file, signal),
+        (error) => error?.code,
+      );
       if (failure === undefined) break;
       const wait = pausesMs[attempt];
       if (wait === undefined || !PASSING.includes(failure.code)) throw failure;
@@ -54,14 +61,19 @@ export async function uploadFiles(
   }
 }
 
-async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<ServerError | undefined> {
+async function put(
+  url: string,
+  headers: Record<string, string>,
+  file: Uint8Array,
+  signal: AbortSignal,
+): Promise<ServerError | undefined> {
   const ended = new AbortController();
   const end = (): void => ended.abort();
   const timer = setTimeout(end, uploadMs(file.length));
   signal.addEventListener("abort", end);
   try {
     const body = file as Uint8Array<ArrayBuffer>;
-    const response = await fetch(url, { method: "PUT", body, signal: ended.signal, redirect: "error" });
+    const response = await fetch(url, { method: "PUT", headers, body, signal: ended.signal, redirect: "error" });
     const text = await startOf(response);
     if (response.status === 200) return undefined;
     const { error, message } = JSON.parse(text) as { readonly error?: unknown; readonly message?: unknown };

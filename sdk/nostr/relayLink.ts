@@ -3,6 +3,8 @@ import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
 import { KINDS, NOSTR_PATH, eventSchema, nearSchema, parseJson, tagOf } from "../../protocol/nostr/nostr";
 import type { NostrEvent } from "../../protocol/nostr/nostr";
+import { ensureToken } from "../site/clientToken";
+import { socketAt, type Server } from "../site/server";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { allowance } from "./allowance";
 
@@ -35,6 +37,8 @@ export type Delivery = "taken" | "limited" | "lost";
 export interface LinkHandlers {
   /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
   readonly connect?: ((url: string) => SocketLike) | undefined;
+  /** The connection to the site whose client token to use. By default, a token is obtained with the global `fetch`. */
+  readonly server?: Server | undefined;
   onState(isConnected: boolean): void;
   onNear?(frame: Near): void;
   /** Called with the raw text of each frame. */
@@ -56,6 +60,9 @@ export class RelayLink {
   readonly key: string;
   isConnected = false;
   private readonly url: string;
+  private readonly server: Server;
+  /** Counts the calls of `close`, so that a link that is closed while it waits for a token stays closed. */
+  private closings = 0;
   private readonly conversations = new Map<string, Uint8Array>();
   private readonly deliveries = new Map<string, (delivery: Delivery) => void>();
   private readonly mayOpen = allowance(MAX_EVENTS);
@@ -73,6 +80,8 @@ export class RelayLink {
   ) {
     this.key = getPublicKey(secret);
     this.url = new URL(NOSTR_PATH, origin).href.replace("http", "ws");
+    const { server, connect } = handlers;
+    this.server = { fetcher: fetch, ...server, ...(connect && { connect }), origin: new URL(origin).origin };
     this.open();
   }
 
@@ -110,6 +119,7 @@ export class RelayLink {
 
   close(): void {
     const { socket } = this;
+    this.closings++;
     [this.socket, this.isConnected] = [undefined, false];
     clearTimeout(this.timer);
     socket?.close();
@@ -117,8 +127,14 @@ export class RelayLink {
   }
 
   private open(): void {
-    const { WebSocket } = globalThis as unknown as { readonly WebSocket: new (url: string) => SocketLike };
-    const socket = this.handlers.connect?.(this.url) ?? new WebSocket(this.url);
+    const { closings } = this;
+    ensureToken(this.server)
+      .then(() => closings === this.closings && this.connect())
+      .catch(() => this.retry());
+  }
+
+  private connect(): void {
+    const socket = socketAt(this.server, NOSTR_PATH);
     [this.socket, this.proof] = [socket, undefined];
     this.timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
     socket.addEventListener("error", () => undefined);

@@ -20,7 +20,7 @@ const [ATTEMPTS, PAUSE_MS] = [20, 500];
  */
 const MAX_HEARD = 50_000;
 
-export interface VisitHandlers extends Pick<LinkHandlers, "connect"> {
+export interface VisitHandlers extends Pick<LinkHandlers, "connect" | "server"> {
   /** Called with the full list of nearby visitors whenever any of them changes. */
   onNear(visitors: readonly Visitor[]): void;
   /** Called with each chat message from a nearby visitor. */
@@ -66,6 +66,7 @@ export class Visit {
     this.sight = new Sight((visitors) => handlers.onNear(visitors));
     this.link = new RelayLink(origin, generateSecretKey(), {
       connect: handlers.connect,
+      server: handlers.server,
       onState: (isConnected) => this.changeState(isConnected),
       onNear: (frame) => this.sight.update(frame),
       wants: (event) => this.wants(event),

@@ -5,6 +5,7 @@ import { L2Account } from "../layer2/l2Account";
 import { openedAccount, type Owner } from "./playerAccount";
 import { ServerError, type Server } from "./server";
 import { apiOf } from "./siteL2";
+import { tryGift } from "./sponsor";
 
 /** The lifetime of a session key that the login portal grants to a game, in seconds. */
 export const GAME_KEY_SECONDS = 7 * 86_400;
@@ -21,7 +22,8 @@ export interface GameKey {
 
 /**
  * Authorizes a session key that can only play and wager in one game. It never replaces or modifies a key that belongs
- * to another game or to one of the player's devices.
+ * to another game or to one of the player's devices. On a test network, a key with a budget also gets the player the
+ * sponsor's gift.
  * @throws `ServerError` with `FOREIGN_KEY` if the key cannot be granted to this game, for example because it is already
  * used for something else.
  * @throws `SdkError` with `NO_FREE_SLOT` if the account has no free key slot, or the errors of `L2Account.send`.
@@ -35,6 +37,7 @@ export async function grantGameKey(server: Server, network: ReadyNetwork, owner:
   if (isTaken || gameId === 0n || [ZeroAddress, owner.address.toLowerCase()].includes(key))
     throw new ServerError("FOREIGN_KEY");
   const signer = await owner.signer(network);
+  if (terms.budget > 0n) await tryGift(server, network, owner.address);
   const account = new L2Account(api, await openedAccount(server, owner.address), signer);
   await account.grantKey({ ...terms, gameId, scope: SCOPE.Games, asset: 0 });
 }

@@ -13,6 +13,7 @@ import type { L2Session } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
+import { ensureToken } from "./clientToken";
 import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableSettings";
@@ -89,6 +90,8 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
 
 /** Runs one WebSocket connection to the lobby, until the socket closes, the game starts or a step fails. */
 async function visit({ server, player, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
+  await ensureToken(server);
+  if (signal.aborted) return;
   const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
   const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
   let [isOver, end] = [false, (): void => undefined];

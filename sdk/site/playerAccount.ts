@@ -11,7 +11,7 @@ import { after } from "./layer1";
 import { ServerError, chainSeconds, type Server } from "./server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { apiOf, venueOf } from "./siteL2";
-import { requestFunds } from "./sponsor";
+import { requestAccount, tryGift } from "./sponsor";
 
 /** The layer 2 asset ID of BNB. */
 const ASSET = 0;
@@ -112,7 +112,8 @@ export const keyOwner = (address: string, unlock: () => Promise<string>): Owner 
  * If `keys` holds a session key whose remaining budget covers `stake`, that key is reused and the owner is not
  * prompted. Otherwise, the owner signs a grant for a session key that can only play games, is valid for 30 days, and
  * has a budget of five times `stake`. If all four key slots of the account hold other keys, the one that expires first
- * is replaced. If the owner has no layer 2 account yet, the site's sponsor is asked to open one.
+ * is replaced. If the owner has no layer 2 account yet, the site's sponsor is asked to open one. On a test
+ * network, the sponsor is also asked for its gift if the balance does not cover `stake`.
  *
  * @param network The site's response to `GET /network`.
  * @param keys Stores the session key between visits.
@@ -137,6 +138,8 @@ export async function enter(
   keys: KeyStore,
   stake: bigint,
 ): Promise<PlayerAccount> {
+  if (network.isTestnet && stake > 0n && (await richestBalance(apiOf(server), owner.address)) < stake)
+    await tryGift(server, network, owner.address);
   const known = await returning(server, network, owner.address, keys, { stake });
   if (known !== undefined && known.budget >= stake) return known;
   const signer = await owner.signer(network);
@@ -314,7 +317,7 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
 export async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByBalance(apiOf(server), owner);
   if (account === undefined) {
-    await requestFunds(server, owner);
+    await requestAccount(server, owner);
     [account] = await accountsByBalance(apiOf(server), owner);
   }
   if (account === undefined) throw new ServerError("NO_FUNDS");

@@ -3,6 +3,7 @@ import type { IndexedBatch, IndexedLeaf, Page } from "../../protocol/api/indexer
 import { RUNNING, decodeLeaf, type Leaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
 import { SequencerApi, type L2Holder, type L2Session } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
+import { fetcherOf } from "./clientToken";
 import { ServerError, ask, type Server } from "./server";
 
 /**
@@ -47,7 +48,7 @@ export class PostedApi extends SequencerApi {
     private readonly server: Server,
     private readonly from: "api" | "sponsor" = "api",
   ) {
-    super(server.origin, server.fetcher);
+    super(server.origin, fetcherOf(server));
   }
 
   override async stateOf(index: number): Promise<Leaf | undefined> {

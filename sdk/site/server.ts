@@ -1,6 +1,8 @@
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import type { TokenChallenge, TokenSolution } from "../../protocol/api/tokens";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { request, type Fetch } from "../transport/fetch";
+import { fetcherOf, pathWithToken } from "./clientToken";
 
 /**
  * Estimates the current chain time in Unix seconds, from this device's clock and the network's `secondsAhead` offset.
@@ -17,7 +19,12 @@ export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"
   return listed?.nativeSymbol ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
 }
 
-/** Describes how to reach a site's web server, which serves the web app and its API. */
+/**
+ * Describes how to reach a site's web server, which serves the web app and its API.
+ *
+ * The SDK buys a client token with a proof of work when the site asks for one, and sends it to this origin only. Objects
+ * with the same `origin` and `fetcher` share one token, and therefore one client's rate limits.
+ */
 export interface Server {
   /** The site's origin, without a path or trailing slash, such as `https://play.example`. */
   readonly origin: string;
@@ -25,11 +32,22 @@ export interface Server {
   readonly fetcher: Fetch;
   /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
   readonly connect?: (url: string) => SocketLike;
+  /** Keeps the client token across restarts, such as a `KeyStore`. By default, the token is held only in memory. */
+  readonly tokenStore?: {
+    get(name: string): Promise<string | undefined>;
+    put(name: string, value: string): Promise<void>;
+  };
+  /** Replaces the solver of the proof of work, for example with one that runs in a worker. */
+  readonly solve?: (challenge: TokenChallenge) => Promise<TokenSolution>;
+  /** Set to true to neither obtain nor send a client token. */
+  readonly isAnonymous?: boolean;
 }
 
-export function socketAt({ origin, connect }: Server, path: string): SocketLike {
+/** Opens a WebSocket to a site, with the client's token if it has one. See `ensureToken`. */
+export function socketAt(server: Server, path: string): SocketLike {
   const { WebSocket } = globalThis as unknown as { readonly WebSocket: new (url: string) => SocketLike };
-  const url = origin.replace("http", "ws") + path;
+  const { origin, connect } = server;
+  const url = origin.replace("http", "ws") + pathWithToken(server, path);
   return connect?.(url) ?? new WebSocket(url);
 }
 
@@ -53,11 +71,13 @@ export class ServerError extends Error {
  * @throws `ServerError` with the response's `error` code if the status is not 200. The code is `SERVER_UNAVAILABLE` if the
  *   request failed or the error response has no code.
  */
-export async function ask<Value>({ origin, fetcher }: Server, path: string, body?: object): Promise<Value> {
+export async function ask<Value>(server: Server, path: string, body?: object): Promise<Value> {
   const [method, text] = body === undefined ? (["GET"] as const) : (["POST", JSON.stringify(body)] as const);
-  const response = await request(fetcher, `${origin}${path}`, method, text).catch((cause: unknown): never => {
-    throw new ServerError("SERVER_UNAVAILABLE", { cause });
-  });
+  const response = await request(fetcherOf(server), server.origin + path, method, text).catch(
+    (cause: unknown): never => {
+      throw new ServerError("SERVER_UNAVAILABLE", { cause });
+    },
+  );
   const value = parse(response.text);
   if (response.status === 200) return value as Value;
   const { error } = (value ?? {}) as { readonly error?: unknown };

@@ -14,7 +14,7 @@ export interface FetchResponse {
   readonly text: string;
 }
 
-const TIMEOUT_MS = 10_000;
+export const TIMEOUT_MS = 10_000;
 /** The HTTP statuses that a proxy returns when its upstream server does not respond. */
 const GATEWAY_ERRORS: readonly number[] = [502, 504];
 

@@ -7,23 +7,50 @@ import { GWEI, gweiOf, type SponsorDb } from "./sponsorTables";
 const DAY_MS = 86_400_000;
 
 /**
- * The categories of the sponsor's spending. Each has its own budget, so that gifts can never use up the funds that
- * protect players' wagers.
+ * The categories of the sponsor's spending. Each has its own budget, so that gifts can never use up the accounts
+ * of free players, or the funds that protect wagers.
  */
-export const PURPOSES = ["gifts", "exits", "forces", "quests", "names"] as const;
+export const PURPOSES = ["accounts", "gifts", "exits", "forces", "quests", "names"] as const;
+/** The purposes whose budget is `dailyGas`. */
+export const GAS_PURPOSES = PURPOSES.filter((purpose) => purpose !== "accounts" && purpose !== "gifts");
 export type Purpose = (typeof PURPOSES)[number];
 
 /** The client ID for spending that no request caused. Its row also holds the total spending of all clients. */
 export const EVERYBODY = "";
 
+/** Accounts are counted instead of priced, so each one is recorded as this amount. */
+export const ACCOUNT_CHARGE = GWEI;
+
+/** The wager that `percentFor` compares with on a site that has only free tables: 0.001 BNB. */
+const FALLBACK_STAKE = 1_000_000n * GWEI;
+
 /**
- * Enforces the sponsor's spending limits per UTC day, both in total and per IP address. All processes that use the same
+ * Returns the percentage of a day's budget up to which the sponsor pays for a transaction that protects `value` wei.
+ * Free tables and tiny amounts cost an attacker nothing, so they must leave most of the budget to real wagers.
+ */
+export function percentFor(value: bigint, siteStake: bigint): 25 | 50 | 100 {
+  const stake = siteStake > 0n ? siteStake : FALLBACK_STAKE;
+  return value >= stake ? 100 : 10n * value >= stake ? 50 : 25;
+}
+
+const budgetSpent = (purpose: Purpose): HttpError =>
+  new HttpError(
+    429,
+    "BUDGET_SPENT",
+    `The sponsor's daily budget for ${purpose} is spent. Try again after midnight UTC.`,
+  );
+
+/**
+ * Enforces the sponsor's spending limits per UTC day: in total, and either per IP address or by the value at risk. All processes that use the same
  * database share these limits.
  */
 export class Budget {
   constructor(
     private readonly db: SponsorDb,
-    private readonly limits: Pick<SponsorConfig, "dailyGifts" | "dailyGas" | "ipPercent">,
+    private readonly limits: Pick<
+      SponsorConfig,
+      "dailyAccounts" | "accountsPerIp" | "dailyGifts" | "dailyGas" | "ipPercent" | "stake"
+    >,
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
@@ -34,39 +61,45 @@ export class Budget {
 
   /** Returns the daily limit in wei for one client, or the total limit if no client is given. */
   limit(purpose: Purpose, client = EVERYBODY): bigint {
-    const { dailyGifts, dailyGas, ipPercent } = this.limits;
+    const { dailyAccounts, accountsPerIp, dailyGifts, dailyGas, ipPercent } = this.limits;
+    if (purpose === "accounts") return ACCOUNT_CHARGE * BigInt(client === EVERYBODY ? dailyAccounts : accountsPerIp);
     const all = purpose === "gifts" ? dailyGifts : dailyGas;
     return client === EVERYBODY ? all : (all * BigInt(Math.round(100 * ipPercent))) / 10_000n;
   }
 
-  /** Returns how many wei of the client's own limit remain today. */
-  async left(purpose: Purpose, client = EVERYBODY): Promise<bigint> {
+  /** Returns how many wei were charged to a client today, or to all clients if none is given. */
+  async spent(purpose: Purpose, client = EVERYBODY): Promise<bigint> {
     const row = await this.db
       .selectFrom("sponsor_spending")
       .select("gwei")
       .where((where) => where.and({ day: this.day, purpose, client }))
       .executeTakeFirst();
-    return this.limit(purpose, client) - (row?.gwei ?? 0n) * GWEI;
+    return (row?.gwei ?? 0n) * GWEI;
   }
 
-  /** True if both the client's limit and the whole budget cover `wei`. */
-  async covers(purpose: Purpose, client: string, wei: bigint): Promise<boolean> {
-    return (await this.left(purpose, client)) >= wei && (await this.left(purpose)) >= wei;
+  /** Returns how many wei of the client's own limit remain today. */
+  async left(purpose: Purpose, client = EVERYBODY): Promise<bigint> {
+    return this.limit(purpose, client) - (await this.spent(purpose, client));
+  }
+
+  /** True if the budget covers `wei` for a transaction that protects `value` wei. See `percentFor`. */
+  async covers(purpose: Purpose, wei: bigint, value: bigint): Promise<boolean> {
+    const percent = BigInt(percentFor(value, this.limits.stake));
+    return 100n * ((await this.spent(purpose)) + wei) <= percent * this.limit(purpose);
+  }
+
+  /** Throws BUDGET_SPENT unless `covers` is true. */
+  async demandFor(purpose: Purpose, wei: bigint, value: bigint): Promise<void> {
+    if (!(await this.covers(purpose, wei, value))) throw budgetSpent(purpose);
   }
 
   /**
-   * Checks the same limits as `covers`, but throws if one is exceeded.
+   * Checks the limits of a purpose that is rationed by IP address.
    * @throws BUDGET_SPENT if the total budget does not cover `wei`.
    * @throws IP_RATE_LIMITED if the client's limit does not cover it.
    */
   async demand(purpose: Purpose, client: string, wei: bigint): Promise<void> {
-    if ((await this.left(purpose)) < wei) {
-      throw new HttpError(
-        429,
-        "BUDGET_SPENT",
-        `The sponsor's daily budget for ${purpose} is spent. Try again after midnight UTC.`,
-      );
-    }
+    if ((await this.left(purpose)) < wei) throw budgetSpent(purpose);
     if ((await this.left(purpose, client)) >= wei) return;
     throw new HttpError(429, "IP_RATE_LIMITED", `Your IP address has reached today's limit for ${purpose}.`);
   }

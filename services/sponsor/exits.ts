@@ -1,4 +1,5 @@
 import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
+import { LRUCache } from "lru-cache";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { exitFee } from "../../protocol/api/siteNetwork";
 import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
@@ -6,11 +7,13 @@ import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
 import { servedAt } from "../../relayer/layer2/contract/servedAt";
 import type { Follower } from "../../relayer/layer2/follower/follower";
-import { notFound } from "../../runtime/http/httpError";
+import { notFound, rateLimited } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
 import type { VerifiedBlock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { Mutex } from "../../sdk/mutex";
-import { EVERYBODY } from "./budget";
+import { EVERYBODY, percentFor } from "./budget";
+import { BURST_SECONDS, ReadCache } from "./chainReads";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
@@ -30,6 +33,10 @@ const SEARCHED = 20_000;
 const AT_ONCE = 8;
 /** A fill is not sent this close to its deadline, because it might be mined too late. */
 const FILL_MARGIN_SECONDS = 600n;
+/** Maximum number of withdrawals that are remembered as paid. */
+const MAX_PAID = 10_000;
+/** Time for which requests about one withdrawal share a chain read. */
+const FILL_CACHE_MS = 10_000;
 
 type Exit = LeafOf<"Exit">;
 
@@ -55,9 +62,17 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
  */
 export class Exits {
   private readonly mutex = new Mutex();
+  /** The withdrawals that a final block shows as claimed or filled, so that a repeated request causes no chain read. */
+  private readonly paid = new LRUCache<string, true>({ max: MAX_PAID });
   private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
+  private readonly fills: ReadCache<{ readonly payer: string; readonly isClaimed: boolean }>;
+  private readonly readRate: RateLimit;
 
-  constructor(private readonly deps: SponsorDeps) {}
+  constructor(private readonly deps: SponsorDeps) {
+    this.fills = new ReadCache(FILL_CACHE_MS, deps.clock);
+    const perSecond = deps.config.readsPerSecond / 3;
+    this.readRate = new RateLimit(perSecond, BURST_SECONDS * perSecond, deps.clock);
+  }
 
   /** Returns the largest fast withdrawal, in wei, that the sponsor would fill now. */
   async max(signal: AbortSignal): Promise<bigint> {
@@ -68,11 +83,11 @@ export class Exits {
   }
 
   /**
-   * Registers a withdrawal that the sponsor will claim on behalf of its receiver. The gas is charged to the client's
-   * daily limit. Throws UNKNOWN_EXIT, or the errors of `Budget.demand`.
+   * Registers a withdrawal that the sponsor will claim on behalf of its receiver. The budget for the gas depends on the
+   * amount. Throws UNKNOWN_EXIT, BUDGET_SPENT or RATE_LIMITED.
    */
-  async request(index: number, client: string, signal: AbortSignal): Promise<void> {
-    const { db, budget, account } = this.deps;
+  async request(index: number, signal: AbortSignal): Promise<void> {
+    const { db, budget, account, config } = this.deps;
     const { exit, isFinal, block } = await readForRequest(
       this.deps,
       (node) => ({
@@ -87,13 +102,20 @@ export class Exits {
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
-    const { payer, isClaimed } = await this.fillOf(hexlify(encodeLeaf(exit)), block, signal);
-    if (isClaimed || payer !== ZeroAddress) return;
+    const row = rowOf(index, exit, "claim");
+    if (this.paid.has(row.bytes)) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
+    await budget.demandFor("exits", cost, exit.amount);
+    const { payer, isClaimed } = await this.fills.get(row.bytes, () => {
+      // Each class of amounts has its own limit, so that tiny withdrawals cannot use up the reads of large ones.
+      if (!this.readRate.allows(`${percentFor(exit.amount, config.stake)}`)) throw rateLimited();
+      return this.fillOf(row.bytes, block, signal);
+    });
+    if (isClaimed || payer !== ZeroAddress) return void this.paid.set(row.bytes, true);
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(async () => {
-      await budget.demand("exits", client, cost);
-      if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
+      await budget.demandFor("exits", cost, exit.amount);
+      if (await this.keep([row])) await budget.spend("exits", EVERYBODY, cost);
     });
   }
 
@@ -187,7 +209,7 @@ export class Exits {
         continue;
       }
       const loss = gas - exit.fee;
-      if (loss > 0n && !(await budget.covers("exits", EVERYBODY, losses + loss))) continue;
+      if (loss > 0n && !(await budget.covers("exits", losses + loss, exit.amount))) continue;
       if (loss > 0n) losses += loss;
       fills.push(() => this.fill(row, loss, signal));
     }
@@ -227,7 +249,8 @@ export class Exits {
     if (row.state !== "claim" && payer === ZeroAddress) {
       // It was not filled, so no fee pays for the gas. If the budget is spent, its owner can still request a claim.
       const cost = await account.costOf(CLAIM_GAS, signal);
-      if (!(await budget.covers("exits", EVERYBODY, cost))) return forget();
+      const { amount } = decodeLeaf(getBytes(row.bytes)) as Exit;
+      if (!(await budget.covers("exits", cost, amount))) return forget();
       await budget.spend("exits", EVERYBODY, cost);
       await this.mark(row, "claim");
     }

@@ -5,8 +5,9 @@ import { nodeOf, outlineOf } from "../../protocol/apps/people/names";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
+import { ReadCache } from "./chainReads";
 import { succeeded } from "./sponsorAccount";
-import { settleAll, type SponsorDeps } from "./sponsorDeps";
+import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
 /**
  * Gas that is charged to the budget for one name, which is also the highest estimate that the sponsor accepts. The cap
@@ -16,6 +17,8 @@ const GAS = 300_000n;
 const AT_ONCE = 8;
 /** Time for which the sponsor's ownership of the domain is cached, because anyone can trigger the lookup. */
 const HELD_MS = 60_000;
+/** Time for which any other outcome of that lookup is cached. */
+const NOT_HELD_MS = 5_000;
 /**
  * Reserved labels with which a player could impersonate the site's operator. They are compared by outline, which also
  * matches look-alike spellings.
@@ -30,8 +33,13 @@ const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "This name is ta
 export class FreeNames {
   private readonly mutex = new Mutex();
   private heldUntil = -Infinity;
+  private readonly holder: ReadCache<string>;
 
-  constructor(private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">) {}
+  constructor(
+    private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "reads" | "account" | "clock" | "log">,
+  ) {
+    this.holder = new ReadCache(NOT_HELD_MS, deps.clock);
+  }
 
   /** Returns the site's domain if the sponsor currently owns it, and an empty object otherwise. */
   async offer(signal: AbortSignal): Promise<SponsorNames> {
@@ -39,23 +47,26 @@ export class FreeNames {
     const { domain, names } = config;
     if (domain === undefined || names === undefined) return {};
     if (clock.monotonic() < this.heldUntil) return { domain };
-    const holder = await account.view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal);
+    const holder = await this.holder.get(domain, () =>
+      account.view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal),
+    );
     if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
     this.heldUntil = clock.monotonic() + HELD_MS;
     return { domain };
   }
 
   /**
-   * Queues a name for registration, and charges its gas to the client's daily limit.
+   * Queues a name for registration, and charges its gas to the daily limit of the client's IP address.
    *
-   * Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT, SPONSOR_BALANCE_LOW, or the errors of `Budget.demand`.
+   * Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT, SPONSOR_BALANCE_LOW, RATE_LIMITED, or the errors of `Budget.demand`.
    */
   async request(
     { label, address, deadline, consent }: NameRequest,
-    client: string,
+    requester: Requester,
     signal: AbortSignal,
   ): Promise<void> {
-    const { account, config, budget } = this.deps;
+    const { account, config, budget, reads } = this.deps;
+    const client = shareOf(requester);
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
     const [{ domain }, owner] = [await this.offer(signal), address.toLowerCase()];
@@ -69,6 +80,8 @@ export class FreeNames {
         "SPONSOR_BALANCE_LOW",
         "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
       );
+    // The gas estimate, and the lookup of the primary name.
+    reads.admit(requester, 2);
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const gas = await account.estimate({ to: names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;

@@ -2,6 +2,7 @@ import { formatEther, getBytes } from "ethers";
 import type { Args, FunctionName } from "../../protocol/contractAbi";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
+import { CLIENT_TOKEN_SECONDS } from "../../protocol/api/tokens";
 import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { HttpError } from "../../runtime/http/httpError";
@@ -11,16 +12,14 @@ import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
+import { ACCOUNT_CHARGE } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
-import type { SponsorDeps } from "./sponsorDeps";
+import { shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
 
-/**
- * Maximum number of accounts opened per day on networks without gifts. Each account counts as `dailyGifts /
- * DAILY_ACCOUNTS` against the budget.
- */
-const DAILY_ACCOUNTS = 10_000n;
-/** Number of attempts to send a gift. Retries are needed because another process may use the same layer 2 nonce. */
+/** The part of the purse that is meant for opening accounts, in wei. Gifts always leave at least half of it. */
+const ACCOUNT_FUNDS = GWEI;
+/** Number of attempts to send a transfer. Retries are needed because another process may use the same layer 2 nonce. */
 const ATTEMPTS = 3;
 /** Maximum number of onboarding requests that may wait in the queue. */
 const MAX_WAITING = 100;
@@ -29,17 +28,23 @@ const PURSE_MS = 30_000;
 
 type Balance = LeafNamed<"Balance">;
 
+/** A transfer from the purse. `amount` is what the player receives, and `charge` is what the budget records, in wei. */
+interface Grant {
+  readonly purpose: "accounts" | "gifts";
+  readonly amount: bigint;
+  readonly charge: bigint;
+  /** Returns false if a player with this balance needs nothing. Throws if the player is not eligible. */
+  isNeeded(held: Balance | undefined): Promise<boolean>;
+}
+
 /**
  * Prepares layer 2 for new players. It lists the site's games there, keeps the sponsor's layer 2 balance (the purse)
- * funded, and opens players' accounts with transfers from that balance.
+ * funded, and opens players' accounts and sends their gifts with transfers from that balance.
  */
 export class Onboarding {
   private readonly mutex = new Mutex();
-  /**
-   * Amounts in wei. `gift` is what a new player receives, `charge` is what each gift counts as against the daily
-   * budget, and `purse` is the target for the sponsor's layer 2 balance.
-   */
-  private readonly terms: { readonly gift: bigint; readonly charge: bigint; readonly purse: bigint };
+  /** The target for the sponsor's layer 2 balance, in wei. */
+  private readonly fullPurse: bigint;
   private readonly hasGifts: boolean;
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
@@ -55,56 +60,68 @@ export class Onboarding {
     private readonly signer: L2Signer,
     chainId: bigint,
   ) {
-    const { gift, dailyGifts, games } = deps.config;
+    const { dailyGifts, games } = deps.config;
     this.hasGifts = isTestChain(chainId);
-    // Opening an account takes a transfer of at least one wei, even where there are no gifts.
-    this.terms = this.hasGifts
-      ? { gift: payable(gift), charge: gift, purse: dailyGifts }
-      : { gift: 1n, charge: dailyGifts / DAILY_ACCOUNTS, purse: GWEI };
+    this.fullPurse = ACCOUNT_FUNDS + (this.hasGifts ? dailyGifts : 0n);
     this.unlisted = new Set(games);
   }
 
-  /** Throws an error that explains the fix if the sponsor's layer 2 balance is too low to onboard a player. */
+  /** Throws an error that explains the fix if the sponsor's layer 2 balance is too low to open an account. */
   check(): void {
-    if ((this.purse?.balance?.amount ?? 0n) >= this.terms.gift) return;
+    if ((this.purse?.balance?.amount ?? 0n) > 0n) return;
     const { address, reserve } = this.deps.account;
-    const needed = formatEther(this.terms.purse + reserve);
+    const needed = formatEther(this.fullPurse + reserve);
     throw new Error(
       `the sponsor's layer 2 balance is empty. It is refilled once a day if ${address} has more than ${needed} BNB`,
     );
   }
 
   /**
-   * Opens a layer 2 account for a player, and returns the amount transferred in wei. On a testnet the transfer is a
-   * gift, which a player can receive again if their balance is below the site's wager.
+   * Opens a layer 2 account for a player with a transfer of one wei, unless the player already has one.
    *
-   * Throws ALREADY_FUNDED, SPONSOR_BALANCE_LOW, BUSY, or the errors of `Budget.demand`.
+   * Throws TOKEN_USED, SPONSOR_BALANCE_LOW, BUSY, or the errors of `Budget.demand`.
    */
-  async welcome(guest: string, client: string): Promise<bigint> {
-    const { budget } = this.deps;
-    const { gift, charge } = this.terms;
-    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "Too many players are waiting. Try again later.");
-    this.waiting++;
-    const given = this.mutex.runExclusive(async () => {
-      await budget.demand("gifts", client, charge);
-      let rejection: string | undefined = "NONCE_USED";
-      for (let attempt = 0; attempt < ATTEMPTS && (rejection === "NONCE_USED" || rejection === "FORGED"); attempt++) {
-        rejection = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
-          throw error instanceof SdkError
-            ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.")
-            : error;
-        });
-      }
-      if (rejection !== undefined) throw new HttpError(503, "BUSY", `The sequencer rejected the gift: ${rejection}`);
-      return gift;
+  async open(player: string, client: Requester): Promise<void> {
+    const isNeeded: Grant["isNeeded"] = async (held) => held === undefined;
+    await this.grant(player.toLowerCase(), client, {
+      purpose: "accounts",
+      amount: 1n,
+      charge: ACCOUNT_CHARGE,
+      isNeeded,
     });
-    return given.finally(() => this.waiting--);
+  }
+
+  /**
+   * Sends a player the gift of a test network, and returns its amount in wei. The gift also opens the player's account
+   * if there is none.
+   *
+   * Throws ALREADY_FUNDED if the player's balance covers the site's wager, NO_GIFT, or the errors of `open`.
+   */
+  async fund(player: string, client: Requester): Promise<bigint> {
+    const { db, config } = this.deps;
+    const [owner, amount] = [player.toLowerCase(), payable(config.gift)];
+    if (!this.hasGifts) throw new HttpError(409, "NO_GIFT", "Only test networks have gifts.");
+    const isNeeded: Grant["isNeeded"] = async (held) => {
+      if (held !== undefined && held.amount >= (config.stake > 0n ? config.stake : amount)) return false;
+      if (!(await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst()))
+        return true;
+      throw new HttpError(409, "NO_GIFT", "This player has already received a gift.");
+    };
+    if (!(await this.grant(owner, client, { purpose: "gifts", amount, charge: config.gift, isNeeded })))
+      throw new HttpError(409, "ALREADY_FUNDED", "This player's balance already covers a wager.");
+    // Recorded only after the sequencer's receipt, so that a player whose transfer was lost can ask again.
+    await db
+      .insertInto("sponsor_gifts")
+      .values({ owner })
+      .onConflict((each) => each.doNothing())
+      .execute();
+    return amount;
   }
 
   /** Refreshes the sponsor's cached layer 2 balance, unless it was read recently and was sufficient. */
   async watch(): Promise<void> {
     const { balance, readAt = -Infinity } = this.purse ?? {};
-    const isLow = 2n * (balance?.amount ?? 0n) < this.terms.purse;
+    const isLow = 2n * (balance?.amount ?? 0n) < this.fullPurse;
     if (isLow || this.deps.clock.monotonic() >= readAt + PURSE_MS) await this.readPurse();
   }
 
@@ -126,7 +143,7 @@ export class Onboarding {
     if (this.purse === undefined || this.unlisted.size > 0) return;
     if (this.refill?.day === day && clock.monotonic() < this.refill.checkAt) return;
     const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
-    const amount = this.terms.purse - held;
+    const amount = this.fullPurse - held;
     if (amount <= held || amount > (await account.spare(signal))) return;
     const deposit = [ASSET.BNB, amount, account.address, index] as const;
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
@@ -153,58 +170,99 @@ export class Onboarding {
     return succeeded(sent);
   }
 
-  /** Signs and submits a gift. Returns the error code if the sequencer rejects it. */
-  private async give(guest: string, client: string): Promise<string | undefined> {
-    const { sequencer } = this.deps;
-    const { gift: amount } = this.terms;
-    const held = await this.needy(guest);
+  /** Sends a transfer, and returns true. Returns false if the player does not need it. */
+  private async grant(owner: string, client: Requester, grant: Grant): Promise<boolean> {
+    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "Too many players are waiting. Try again later.");
+    this.waiting++;
+    const sending = this.mutex.runExclusive(async () => {
+      for (let attempt = 1; ; attempt++) {
+        const held = await this.richest(owner);
+        if (!(await grant.isNeeded(held))) return false;
+        await this.deps.budget.demand(grant.purpose, shareOf(client), grant.charge);
+        const rejection = await this.transfer(owner, held, client, grant);
+        if (rejection === undefined) return true;
+        if (attempt === ATTEMPTS || (rejection !== "NONCE_USED" && rejection !== "FORGED"))
+          throw new HttpError(503, "BUSY", `The sequencer rejected the transfer: ${rejection}`);
+      }
+    });
+    return sending
+      .catch((error: unknown) => {
+        throw error instanceof SdkError
+          ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.")
+          : error;
+      })
+      .finally(() => this.waiting--);
+  }
+
+  /** Signs and submits a transfer. Returns the error code if the sequencer rejects it. */
+  private async transfer(owner: string, held: Balance | undefined, client: Requester, grant: Grant) {
+    const { purpose, amount } = grant;
     const purse = await this.readPurse();
-    if (purse === undefined || purse.amount < amount) {
+    if (purse === undefined || purse.amount < amount + (purpose === "gifts" ? ACCOUNT_FUNDS / 2n : 0n)) {
       throw new HttpError(
         503,
         "SPONSOR_BALANCE_LOW",
         "The sponsor's layer 2 balance is too low. Contact the site's operator.",
       );
     }
-    const own = new L2Account(sequencer, purse.account, this.signer);
-    const [from, to] = [purse.index, getBytes(guest)];
+    const own = new L2Account(this.deps.sequencer, purse.account, this.signer);
+    const [from, to] = [purse.index, getBytes(owner)];
     const signed = await (held === undefined
       ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
       : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }));
-    // A gift from another process has either arrived by now, or competes with this one for the same nonce.
-    if ((await this.needy(guest))?.amount !== held?.amount) return "NONCE_USED";
-    return this.submit(signed, client);
+    // A transfer from another process has either arrived by now, or competes with this one for the same nonce.
+    if ((await this.richest(owner))?.amount !== held?.amount) return "NONCE_USED";
+    const release = await this.useToken(client, held === undefined ? ["accounts", purpose] : [purpose]);
+    const rejection = await this.submit(signed, shareOf(client), grant);
+    if (rejection !== undefined) await release();
+    return rejection;
   }
 
   /**
-   * Charges a gift to the budget, and then submits it. The charge comes first because the gift may be executed even if
-   * the response is lost or this process exits.
+   * Records that a client token has bought an account, a gift or both, and returns a function that reverses this.
+   * Throws TOKEN_USED if it has bought one of them before.
    */
-  private async submit(signed: Uint8Array, client: string): Promise<string | undefined> {
+  private async useToken({ id: subject }: Requester, purposes: readonly Grant["purpose"][]) {
+    const { db, clock } = this.deps;
+    const [now, wanted] = [BigInt(clock.now()), [...new Set(purposes)]];
+    await db.deleteFrom("sponsor_tokens").where("until", "<", now).execute();
+    const added = await db
+      .insertInto("sponsor_tokens")
+      .values(wanted.map((purpose) => ({ subject, purpose, until: now + BigInt(1_000 * CLIENT_TOKEN_SECONDS) })))
+      .onConflict((each) => each.doNothing())
+      .returning("purpose")
+      .execute();
+    const release = async (): Promise<void> => {
+      for (const { purpose } of added)
+        await db
+          .deleteFrom("sponsor_tokens")
+          .where((where) => where.and({ subject, purpose }))
+          .execute();
+    };
+    if (added.length === wanted.length) return release;
+    await release();
+    throw new HttpError(
+      401,
+      "TOKEN_USED",
+      "A client token buys one account and one gift. Get another token from /tokens/challenge.",
+    );
+  }
+
+  /**
+   * Charges a transfer to the budget, and then submits it. The charge comes first because the transfer may be executed
+   * even if the response is lost or this process exits.
+   */
+  private async submit(signed: Uint8Array, share: string, { purpose, charge }: Grant): Promise<string | undefined> {
     const { sequencer, budget } = this.deps;
-    const [{ day }, { charge }] = [budget, this.terms];
-    await budget.spend("gifts", client, charge);
+    const { day } = budget;
+    await budget.spend(purpose, share, charge);
     const rejection = await sequencer.submit([signed]).then(
       ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no response")),
       (error: SdkError) =>
         error.code === "SEQUENCER_REJECTED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
     );
-    if (rejection !== undefined) await budget.refund("gifts", client, gweiOf(charge), day);
+    if (rejection !== undefined) await budget.refund(purpose, share, gweiOf(charge), day);
     return rejection;
-  }
-
-  /**
-   * Returns a player's largest BNB balance, or undefined if there is none. Throws ALREADY_FUNDED if the player is not
-   * eligible for a gift.
-   */
-  private async needy(guest: string): Promise<Balance | undefined> {
-    const held = await this.richest(guest);
-    if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;
-    throw new HttpError(
-      409,
-      "ALREADY_FUNDED",
-      "This player already has an account and is not eligible for more funds.",
-    );
   }
 
   private async readPurse(): Promise<Balance | undefined> {
@@ -213,6 +271,7 @@ export class Onboarding {
     return balance;
   }
 
+  /** Returns an owner's largest BNB balance, or undefined if there is none. */
   private async richest(owner: string): Promise<Balance | undefined> {
     const balances = (await this.deps.sequencer.accountsOf(owner)).flatMap((account) => account.balances);
     return balances.filter(({ asset }) => asset === ASSET.BNB).sort((a, b) => Number(b.amount - a.amount))[0];

@@ -9,9 +9,10 @@ import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
+import { ReadCache } from "./chainReads";
 import { lacking, sumOf, type Counted } from "./questGames";
 import { succeeded } from "./sponsorAccount";
-import { settleAll, type SponsorDeps } from "./sponsorDeps";
+import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
 /** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
 const GAS = { record: 300_000n, claim: 250_000n } as const;
@@ -32,6 +33,8 @@ const HOUR_MS = 3_600_000;
 /** Time for which a player's counted games are stored. */
 const RETENTION_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;
+/** Time for which requests share the result of reading a quest. */
+const QUEST_CACHE_MS = 60_000;
 
 type Quest = Returned<GameQuestsAbi, "questOf">;
 
@@ -48,23 +51,28 @@ type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly
  */
 export class Quests {
   private readonly mutex = new Mutex();
+  private readonly quests: ReadCache<Quest | undefined>;
 
-  constructor(private readonly deps: SponsorDeps) {}
+  constructor(private readonly deps: SponsorDeps) {
+    this.quests = new ReadCache(QUEST_CACHE_MS, deps.clock);
+  }
 
   /**
    * Registers a player's running table, so that its game counts towards a quest. For the player's first table in a
-   * quest, the gas of the entire claim is charged to the client's daily limit.
+   * quest, the gas of the entire claim is charged to the daily limit of the client's IP address.
    *
-   * Throws NOT_SPONSORED, UNKNOWN_TABLE, or the errors of `Budget.demand`.
+   * Throws NOT_SPONSORED, UNKNOWN_TABLE, RATE_LIMITED, or the errors of `Budget.demand`.
    */
-  async request(quest: bigint, leaf: number, seat: number, client: string, signal: AbortSignal): Promise<void> {
+  async request(quest: bigint, leaf: number, seat: number, client: Requester, signal: AbortSignal): Promise<void> {
     const { sequencer, config, account, clock } = this.deps;
     const session = await sequencer.session(leaf).catch(() => undefined);
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
     if (session === undefined || owner === undefined)
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     const player = { quest, owner };
-    const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
+    const terms = config.games.includes(Number(session.game.gameId))
+      ? await this.openFor(client, player, signal)
+      : undefined;
     if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)
       throw new HttpError(
         409,
@@ -78,7 +86,7 @@ export class Quests {
       further: await account.costOf(GAS.record, signal),
     };
     // Without the mutex, concurrent requests would all pass the same budget check.
-    await this.mutex.runExclusive(() => this.watch(row, client, costs));
+    await this.mutex.runExclusive(() => this.watch(row, shareOf(client), costs));
   }
 
   /**
@@ -211,14 +219,32 @@ export class Quests {
   }
 
   /** Returns a quest's terms if the player can still claim it. */
-  private async open({ quest, owner }: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
-    const { account, config, clock } = this.deps;
-    const found = await this.questOf(quest, signal).catch(orRevert);
-    if (found === undefined || found.claimed === found.terms.claims || found.terms.until < clock.now() / 1_000)
-      return undefined;
-    return (await account.view(GAME_QUESTS, config.quests, "hasClaimed", [quest, owner], signal))
-      ? undefined
-      : found.terms;
+  private async open(player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
+    const terms = this.termsIfRunning(await this.questOf(player.quest, signal).catch(orRevert));
+    return terms && !(await this.hasClaimed(player, signal)) ? terms : undefined;
+  }
+
+  /** Does the same as `open` for a request, with as few chain reads as possible. `claim` checks again before it pays. */
+  private async openFor(client: Requester, player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
+    const { reads } = this.deps;
+    const found = await this.quests.get(`${player.quest}`, () => {
+      reads.admit(client);
+      return this.questOf(player.quest, signal).catch(orRevert);
+    });
+    const [terms, row] = [this.termsIfRunning(found), await this.rowOf(player)];
+    // A player whose stored games do not complete the quest was checked when the first table was registered.
+    if (terms === undefined || (row && lacking(terms, JSON.parse(row.games) as Counted[]) > 0)) return terms;
+    reads.admit(client);
+    return (await this.hasClaimed(player, signal)) ? undefined : terms;
+  }
+
+  private termsIfRunning(quest: Quest | undefined): Quest["terms"] | undefined {
+    if (quest === undefined || quest.claimed === quest.terms.claims) return undefined;
+    return quest.terms.until < this.deps.clock.now() / 1_000 ? undefined : quest.terms;
+  }
+
+  private hasClaimed({ quest, owner }: Player, signal: AbortSignal): Promise<boolean> {
+    return this.deps.account.view(GAME_QUESTS, this.deps.config.quests, "hasClaimed", [quest, owner], signal);
   }
 
   private questOf(quest: bigint, signal: AbortSignal): Promise<Quest> {

@@ -5,6 +5,7 @@ import type { ChainConfig } from "../../relayer/config/config";
 import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
 import { lastAttempt } from "../../relayer/store/submitAttempt";
 import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
+import { ReadCache } from "./chainReads";
 
 /** Time for which the balance and the gas price are cached, because anyone can trigger these lookups with a request. */
 const CACHE_TTL_MS = 10_000;
@@ -38,7 +39,7 @@ export class SponsorAccount {
   private inFlight = 0n;
   private readonly mined = new Map<string, Mined>();
   private readonly access: ChainAccess;
-  private readonly cache = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
+  private readonly cache: ReadCache<bigint>;
 
   constructor(
     chain: ChainConfig,
@@ -46,6 +47,7 @@ export class SponsorAccount {
   ) {
     this.address = deps.txManager.address;
     this.reserve = RESERVE_GAS * chain.maxGasPrice;
+    this.cache = new ReadCache(CACHE_TTL_MS, deps.clock);
     this.access = new ChainAccess(chain);
   }
 
@@ -59,7 +61,7 @@ export class SponsorAccount {
 
   /** Returns the cost in wei of an amount of gas at the current gas price. */
   async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
-    return gas * (await this.recent("price", async () => (await this.deps.txManager.prices(signal)).gas));
+    return gas * (await this.cache.get("price", async () => (await this.deps.txManager.prices(signal)).gas));
   }
 
   /**
@@ -122,20 +124,11 @@ export class SponsorAccount {
   }
 
   private balance(signal: AbortSignal): Promise<bigint> {
-    return this.recent("balance", () => this.access.balance(this.address, signal));
+    return this.cache.get("balance", () => this.access.balance(this.address, signal));
   }
 
   private spareOf(balance: bigint): bigint {
     return balance - this.reserve - this.inFlight;
-  }
-
-  private recent(name: string, read: () => Promise<bigint>): Promise<bigint> {
-    const now = this.deps.clock.monotonic();
-    const known = this.cache.get(name);
-    if (known !== undefined && now < known.until) return known.wei;
-    const wei = read();
-    this.cache.set(name, { wei, until: now + CACHE_TTL_MS });
-    return wei;
   }
 }
 

@@ -5,6 +5,8 @@ import { nativeAmount } from "../../runtime/config/nativeAmount";
 
 const PERCENT = "must be greater than 0 and at most 100";
 
+const count = z.int("expected a whole number").min(1, "must be at least 1");
+
 export const nameLabel = z
   .string()
   .refine(
@@ -14,10 +16,13 @@ export const nameLabel = z
 
 /** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
 export const sponsorSettings = z.strictObject({
-  gift: nativeAmount.refine((wei) => wei > 0n, "must be greater than 0").prefault(0.005),
-  dailyGifts: nativeAmount.prefault(0.2),
+  dailyAccounts: count.default(10_000),
+  accountsPerIp: count.default(500),
+  gift: nativeAmount.refine((wei) => wei > 0n, "must be greater than 0").prefault(0.002),
+  dailyGifts: nativeAmount.prefault(0.4),
   dailyGas: nativeAmount.prefault(0.02),
   ipPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
+  readsPerSecond: z.number("expected a number").min(0.1, "must be at least 0.1").default(0.5),
   exitFee: nativeAmount.prefault(0.00003),
   maxFastWithdrawal: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),

@@ -1,11 +1,14 @@
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import type { RollupRunner } from "../../relayer/layer2/runFollower";
 import { orAborted, within } from "../../runtime/async/abort";
+import type { Client } from "../../runtime/http/client";
+import { subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, StateReader } from "../../runtime/ports";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Budget } from "./budget";
+import type { ReadLimit } from "./chainReads";
 import type { SponsorAccount } from "./sponsorAccount";
 import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDb } from "./sponsorTables";
@@ -17,6 +20,7 @@ export interface SponsorDeps {
   readonly rollup: string;
   readonly db: SponsorDb;
   readonly budget: Budget;
+  readonly reads: ReadLimit;
   readonly account: SponsorAccount;
   /**
    * The sponsor's own layer 2 follower, which re-executes the posted batches. It is the only source that the sponsor
@@ -28,6 +32,12 @@ export interface SponsorDeps {
   readonly clock: Clock;
   readonly log: Log;
 }
+
+/** The sender of a request to the sponsor. */
+export type Requester = Pick<Client, "id" | "address">;
+
+/** Returns the key of a requester's share of the daily budgets, which is its IPv4 address or its IPv6 /48. */
+export const shareOf = ({ address }: Requester): string => subscriberOf(address);
 
 /** Maximum time that an API request waits for the follower. */
 const REQUEST_MS = 5_000;

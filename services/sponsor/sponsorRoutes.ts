@@ -1,12 +1,13 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { FastWithdrawalLimit } from "../../protocol/api/siteNetwork";
-import { clientIp, subscriberOf } from "../../runtime/http/clientIp";
+import { clientOf, type Client } from "../../runtime/http/client";
+import { ClientRateLimit } from "../../runtime/http/clientLimits";
 import { closingSignal } from "../../runtime/http/closingSignal";
-import { parseRequest, rateLimited } from "../../runtime/http/httpError";
-import { RateLimit } from "../../runtime/http/rateLimit";
+import { parseRequest, rateLimited, tokenRequired } from "../../runtime/http/httpError";
 import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
+import { ReadCache } from "./chainReads";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
 import type { FreeNames } from "./freeNames";
@@ -14,13 +15,10 @@ import type { Onboarding } from "./onboarding";
 import type { Quests } from "./quests";
 import { nameLabel } from "./sponsorConfig";
 
-/** Rate limit per IP address, as requests per second and burst size. */
-const RATE = [5, 50] as const;
-/**
- * Leaf reads have a separate rate limit. Reading a table takes several of them, and must not use up the limit that the
- * player needs to force a move.
- */
-const LEAF_RATE = [20, 100] as const;
+/** The limit on requests that make the sponsor query the sequencer, which counts all of those queries as one client's. */
+const SEQUENCER_RATES = { perSecond: 1, burst: 40, clientsPerAddress: 10 };
+/** Time for which the largest fast withdrawal is cached, because computing it interrupts the follower. */
+const MAX_WITHDRAWAL_MS = 1_000;
 const MAX_BODY_BYTES = 2_048;
 
 const onboardingBody = z.strictObject({ address });
@@ -48,55 +46,60 @@ export interface Duties {
   readonly leaf: (index: number, signal: AbortSignal) => Promise<string>;
 }
 
+/** Returns the sender of a request. Throws TOKEN_REQUIRED if it has no client token. */
+function clientWithToken(request: FastifyRequest): Client {
+  const client = clientOf(request);
+  if (client.token === undefined) throw tokenRequired();
+  return client;
+}
+
 /** Registers the sponsor's routes. See docs/specification/services/sponsor.md#http-api. */
 export function sponsorRoutes(
   app: FastifyInstance,
   { onboarding, exits, forces, quests, names, leaf }: Duties,
   clock: Clock,
 ): void {
-  const rate = new RateLimit(...RATE, clock);
-  const leafRate = new RateLimit(...LEAF_RATE, clock);
+  const sequencerRate = new ClientRateLimit(SEQUENCER_RATES, clock);
+  const maxWithdrawal = new ReadCache<bigint>(MAX_WITHDRAWAL_MS, clock);
   const closing = closingSignal(app);
-  const clientOf = ({ ip }: FastifyRequest): string => {
-    const client = clientIp(ip);
-    if (rate.allows(client)) return subscriberOf(client);
+  const limitedClient = (request: FastifyRequest): Client => {
+    const client = clientWithToken(request);
+    if (sequencerRate.allows(client)) return client;
     throw rateLimited();
   };
+  app.post("/sponsor/accounts", async (request) => {
+    await onboarding.open(parseRequest(onboardingBody, request.body).address, limitedClient(request));
+    return {};
+  });
   app.post("/sponsor/fund", async (request) => {
-    const given = await onboarding.welcome(parseRequest(onboardingBody, request.body).address, clientOf(request));
+    const given = await onboarding.fund(parseRequest(onboardingBody, request.body).address, limitedClient(request));
     return { given: given.toString() };
   });
-  app.get("/sponsor/fast-withdrawals", async (request): Promise<FastWithdrawalLimit> => {
-    clientOf(request);
-    return { max: `${await exits.max(closing)}` };
+  app.get("/sponsor/fast-withdrawals", async (): Promise<FastWithdrawalLimit> => {
+    return { max: `${await maxWithdrawal.get("", () => exits.max(closing))}` };
   });
   app.post("/sponsor/claims", async (request) => {
-    await exits.request(parseRequest(claimBody, request.body).leaf, clientOf(request), closing);
+    await exits.request(parseRequest(claimBody, request.body).leaf, closing);
     return {};
   });
   app.post("/sponsor/forces", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
-    await forces.request(parseRequest(forceBody, request.body).signed, clientOf(request), closing);
+    await forces.request(parseRequest(forceBody, request.body).signed, closing);
     return {};
   });
-  app.get("/sponsor/leaves/:leaf", async ({ ip, params }) => {
-    if (!leafRate.allows(clientIp(ip))) throw rateLimited();
+  app.get("/sponsor/leaves/:leaf", async ({ params }) => {
     return { bytes: await leaf(parseRequest(leafParams, params).leaf, closing) };
   });
   app.post("/sponsor/quests", async (request) => {
     const { quest, leaf, seat } = parseRequest(questBody, request.body);
-    await quests.request(BigInt(quest), leaf, seat, clientOf(request), closing);
+    await quests.request(BigInt(quest), leaf, seat, limitedClient(request), closing);
     return {};
   });
-  app.get("/sponsor/names", async (request) => {
-    clientOf(request);
-    return names.offer(closing);
-  });
+  app.get("/sponsor/names", async () => names.offer(closing));
   app.post("/sponsor/names", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
-    await names.request(parseRequest(nameBody, request.body), clientOf(request), closing);
+    await names.request(parseRequest(nameBody, request.body), clientWithToken(request), closing);
     return {};
   });
-  app.get("/sponsor/quests/:address", async (request) => {
-    clientOf(request);
-    return quests.progress(parseRequest(onboardingBody, request.params).address.toLowerCase());
+  app.get("/sponsor/quests/:address", async ({ params }) => {
+    return quests.progress(parseRequest(onboardingBody, params).address.toLowerCase());
   });
 }

@@ -6,9 +6,7 @@ import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 export interface ForceRow {
   subject: string;
   signed: string;
-  /**
-   * The IP address that was charged for the transaction. `day` and `gwei` are the day and the amount of that charge.
-   */
+  /** The seat or balance that was charged for the transaction. `day` and `gwei` are the day and amount of the charge. */
   client: string;
   day: bigint;
   gwei: bigint;
@@ -22,8 +20,12 @@ export interface ForceRow {
  * `bigint` column.
  */
 interface Tables {
-  /** Today's spending per purpose and IP address. The row with an empty `client` holds the total. */
+  /** Today's spending per purpose and IP address, seat or balance. The row with an empty `client` holds the total. */
   sponsor_spending: { day: bigint; purpose: string; client: string; gwei: bigint };
+  /** The subjects of the client tokens that have bought an account or a gift. A row expires at `until`, in Unix ms. */
+  sponsor_tokens: { subject: string; purpose: string; until: bigint };
+  /** The players who have received their gift. */
+  sponsor_gifts: { owner: string };
   /**
    * Withdrawals that the follower has verified. Those in state `offered` include the fee for a fast withdrawal, and
    * become `expired` if they were not filled by their deadline.
@@ -61,6 +63,8 @@ export type SponsorDb = Kysely<Tables>;
 
 const TABLES = [
   "sponsor_spending (day bigint, purpose text, client text, gwei bigint not null, primary key (day, purpose, client))",
+  "sponsor_tokens (subject text, purpose text, until bigint not null, primary key (subject, purpose))",
+  "sponsor_gifts (owner text primary key)",
   "sponsor_exits (leaf bigint primary key, bytes text not null, gwei bigint not null, state text not null)",
   "sponsor_cursor (id bigint primary key, leaf bigint not null)",
   `sponsor_forces (subject text primary key, signed text not null, client text not null, day bigint not null,

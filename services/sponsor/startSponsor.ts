@@ -21,6 +21,7 @@ import { whileSending } from "../../runtime/txManager/whileSending";
 import { walletSigner } from "../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { Budget, PURPOSES } from "./budget";
+import { ReadLimit } from "./chainReads";
 import { Exits } from "./exits";
 import { Forces } from "./forces";
 import { FreeNames } from "./freeNames";
@@ -69,6 +70,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   const deps: SponsorDeps = {
     ...{ config, rollup, db, runner, reader, clock, log },
     budget: new Budget(db, config, clock),
+    reads: new ReadLimit(config.readsPerSecond, clock),
     account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
     sequencer: new SequencerApi(config.sequencer, fetch),
   };

@@ -19,7 +19,7 @@ import { RelayerError } from "../../runtime/errors";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { samplesIn } from "../web/gameRoutes";
-import { PURPOSES } from "../sponsor/budget";
+import { GAS_PURPOSES } from "../sponsor/budget";
 import type { SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
 
@@ -71,7 +71,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 
 /** Formats a summary for the operator of what the first start pays for, and what the site may spend afterwards. */
 export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): string {
-  const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
+  const gasBudgets = BigInt(GAS_PURPOSES.length);
   const [gas, fastWithdrawal] = [gasBudgets * sponsor.dailyGas, sponsor.maxFastWithdrawal].map(formatEther);
   return [
     "This is the site's first start. It will",

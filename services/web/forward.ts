@@ -3,6 +3,7 @@ import { pipeline, type Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import httpProxy from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { clientOf, headersFor } from "../../runtime/http/client";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -19,8 +20,8 @@ const LAST_STATUS = 599;
  */
 const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
 
-/** Status codes that are passed on. Redirects and statuses that prompt for a password are excluded. */
-const WITH_BODY = [200, 400, 404, 409, 413, 415, 422, 429, 500, 503];
+/** Status codes that are passed on. Redirects are excluded, and only the site's own services may return 401. */
+const WITH_BODY = [200, 400, 401, 404, 409, 413, 415, 422, 429, 500, 503];
 const WITHOUT_BODY = [204, 304];
 
 /**
@@ -40,7 +41,7 @@ const RESPONSE_HEADERS = Object.entries({
   "retry-after": /^\d{1,4}$/,
   link: /^<\?[\w=&%]*>; rel="next"$/,
   "access-control-allow-origin": /^\*$/,
-  "access-control-allow-headers": /^(\*|content-type)$/,
+  "access-control-allow-headers": /^(\*|(authorization, )?content-type|authorization, \*)$/,
   "access-control-allow-methods": /^\*$/,
 });
 
@@ -56,13 +57,17 @@ interface UpstreamResponse {
  *
  * The web app's origin stores players' keys, so an upstream server must not be able to serve active content on it. Each
  * response is therefore rebuilt from allowlists, and one with a disallowed status or content type becomes a 502
- * `UPSTREAM_UNAVAILABLE`.
+ * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`isOwn`) receives the client's token, and may ask for one.
  */
 export async function forward(
   app: FastifyInstance,
   prefix: string,
   upstream: string,
-  { clock, log }: { readonly clock: Pick<Clock, "monotonic">; readonly log: Log },
+  {
+    clock,
+    log,
+    isOwn = false,
+  }: { readonly clock: Pick<Clock, "monotonic">; readonly log: Log; readonly isOwn?: boolean },
 ): Promise<void> {
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
@@ -70,7 +75,7 @@ export async function forward(
     void sendHttpError(reply, new HttpError(502, "UPSTREAM_UNAVAILABLE", message));
   };
   const response = (reply: FastifyReply, { statusCode: status, headers, stream }: UpstreamResponse): void => {
-    const built = headersOf(status, headers, reply.request.url);
+    const built = status === 401 && !isOwn ? undefined : headersOf(status, headers, reply.request.url);
     if (built !== undefined && WITH_BODY.includes(status)) {
       if (!isCompressed(reply.request, built)) return void reply.headers(built).send(stream);
       const encoded = { ...built, "content-encoding": "gzip", vary: "accept-encoding" };
@@ -93,9 +98,9 @@ export async function forward(
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
     replyOptions: {
-      rewriteRequestHeaders: ({ ip }, headers) => ({
+      rewriteRequestHeaders: (request, headers) => ({
         ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
-        "x-forwarded-for": ip,
+        ...(isOwn ? headersFor(clientOf(request as FastifyRequest)) : { "x-forwarded-for": request.ip }),
       }),
       // By default, the proxy would retry a GET up to ten times after a 503 response.
       retryDelay: () => null,

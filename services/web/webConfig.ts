@@ -18,6 +18,16 @@ export const webSettings = z.strictObject({
     .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "expected a domain in lower case, such as example.com")
     .optional(),
   airdrops: z.string().min(1).optional(),
+  tokenDifficulty: z
+    .int("expected a whole number")
+    .min(1, "must be at least 1")
+    .max(50_000, "must be at most 50000")
+    .default(5_000),
+  tokensPerIp: z
+    .int("expected a whole number")
+    .min(1, "must be at least 1")
+    .max(10_000, "must be at most 10000")
+    .default(200),
 });
 
 /** Configuration of the web process. It has no private keys. */

@@ -9,7 +9,7 @@ import { KEEPER_PATH } from "../../protocol/apps/polls/polls";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { acceptTokens } from "../../runtime/http/client";
-import { tokensFrom } from "../../runtime/http/tokens";
+import { loadTokenSecret, tokensFrom } from "../../runtime/http/tokens";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
@@ -26,6 +26,8 @@ import { addNostrTunnel } from "./nostrTunnel";
 import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
+import { TokenIssuer } from "./tokenIssuer";
+import { addTokenRoutes } from "./tokenRoutes";
 
 /** Maximum request body size. It matches the sequencer's limit, allowing for hex encoding. */
 const MAX_BODY_BYTES = 300_000;
@@ -37,7 +39,7 @@ const YEAR_MS = 31_536_000_000;
  * Paths that allow cross-origin requests, so that a game developer's own website can use them. The sequencer and the
  * indexer set their own CORS headers.
  */
-const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc)\b/;
+const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc|tokens)\b/;
 
 const HEADERS = {
   "content-security-policy": [
@@ -96,7 +98,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.addHook("onRequest", async ({ method, url }, reply) => {
     reply.headers(HEADERS);
     if (!OPEN_PATHS.test(url)) return;
-    reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "access-control-allow-headers": "authorization, content-type",
+    });
     if (method === "OPTIONS") return reply.status(204).send();
   });
 
@@ -123,6 +128,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
+  if (config.tokenSecretFile !== undefined)
+    addTokenRoutes(app, new TokenIssuer(loadTokenSecret(config.tokenSecretFile), config, clock));
   addChangeStream(app, config);
   addLobby(app, config, clock);
   await addGameRoutes(app, config);
@@ -130,8 +137,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
+  const upstreams = { "/rollup": sequencer, "/api": indexer, "/openapi.json": indexer };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
+  await forward(app, "/sponsor", sponsor, { clock, log, isOwn: true });
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
   if (config.nostr !== undefined) {

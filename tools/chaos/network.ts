@@ -53,12 +53,12 @@ export async function startChaosNetwork(given: LocalNetworkOptions, signal: Abor
 }
 
 /**
- * Starts each service of the site in its own process. The configuration sets only chains, keys, ports and a proxy, so
- * all limits and timings are the defaults for a public site.
+ * Starts each service of the site in its own process. The configuration sets only chains, keys, ports, a proxy and
+ * an easy proof of work, so all limits and timings are the defaults for a public site.
  */
 async function startSite(deployed: LocalChains, options: Options, signal: AbortSignal) {
   const { directory, preload, onProgress } = options;
-  const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"] } };
+  const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"], tokenDifficulty: 1 } };
   for (const name of ["sequencer", "sponsor", "keeper"] as const) {
     parts[name] = { sender: { privateKey: (deployed.home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
   }

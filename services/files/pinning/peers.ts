@@ -129,10 +129,12 @@ export class Peers {
     if (status !== 404) return status === 200;
     const upload = async (): Promise<true> => {
       const file = await buffer(this.store.read((await this.store.leavesOf(cid)) ?? []));
-      await uploadFiles(peer, [file], namedBy, { signal, pausesMs: [] }).catch((error: unknown): never => {
-        this.log.info({ error, peer, cid }, "failed to upload owner's file to peer");
-        throw error;
-      });
+      await uploadFiles(peer, [file], namedBy, { signal, pausesMs: [], server: { isAnonymous: true } }).catch(
+        (error: unknown): never => {
+          this.log.info({ error, peer, cid }, "failed to upload owner's file to peer");
+          throw error;
+        },
+      );
       return true;
     };
     return (await this.ask(peer, unavailable, upload)) ?? false;

@@ -72,7 +72,7 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
   for (const route of ROUTES)
     app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
   app.options("/api/*", async (_request, reply) =>
-    reply.header("access-control-allow-headers", "*").status(204).send(),
+    reply.header("access-control-allow-headers", "authorization, *").status(204).send(),
   );
   app.post("/api/chains/:chainId/rpc", async (request) => {
     const chain = chainOf(indexer, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);

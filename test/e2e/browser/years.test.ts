@@ -10,6 +10,7 @@ import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { fileIdOf } from "../../../protocol/files/blocks";
+import { requestFunds } from "../../../sdk/site/sponsor";
 import { accountOf } from "../../support/localAccounts";
 import { audit, expectAccessible, picture } from "./audit";
 import {
@@ -110,7 +111,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
       await revenue.connect(studio).credit(await registry.gameCount(), ZeroAddress, value, { ...AMPLE_GAS, value })
     ).wait();
     // Leaves the sequencer a batch of the old time.
-    await page.request.post("/sponsor/fund", { data: { address } });
+    await requestFunds({ origin: new URL(page.url()).origin, fetcher: fetch }, address);
     await page.goto("/account");
     await act(button(page, "Skip 2 years"));
     await open(page, "Earn");

@@ -189,6 +189,10 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     terminals.set("first", terminal("npm run site -- run"));
     await Promise.all([first, second].map(ready));
 
+    // An account gets only one gift, and one of the first two players has withdrawn it.
+    for (const person of people) await person.leave();
+    const origin = `https://${variables.DOMAIN}`;
+    people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
     const [ada, bob] = await meet(people[0].page, people[1].page, "tic-tac-toe");
     await mark(ada, 0);
     await mark(bob, 4);

@@ -1,6 +1,13 @@
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import type { HttpError } from "../../../runtime/http/httpError";
+import { openSqlite } from "../../../runtime/sql/sqlite";
+import { Budget } from "../../../services/sponsor/budget";
 import { Exits } from "../../../services/sponsor/exits";
+import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
+import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 
 const OPEN_SECONDS = 86_400n;
 const POSTED_AT = 1_000_000n;
@@ -17,7 +24,7 @@ describe("The sponsor's advances", () => {
     const deps = {
       runner: { readers, between },
       account: { spare: async () => 7n },
-      config: { maxFastWithdrawal: 9n },
+      config: { maxFastWithdrawal: 9n, readsPerSecond: 1 },
     };
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
@@ -28,5 +35,47 @@ describe("The sponsor's advances", () => {
 
   it("stop on a frozen rollup, and behind a batch that the follower has not found true", async () => {
     expect([await maxWith(0n, { frozen: true }), await maxWith(0n, { isCurrent: false })]).to.deep.equal([0n, 0n]);
+  });
+});
+
+describe("Requests to claim a withdrawal", () => {
+  const STAKE = 1_000n;
+
+  /** The budget pays for eight claims. Withdrawals at leaves below 1,000 are tiny, and the others are large. */
+  async function scene(isClaimed: boolean) {
+    const [db, clock] = [await openTables(openSqlite(":memory:")), { now: () => 0, monotonic: () => 0 }];
+    const config = { ...sponsorSettings.parse({}), dailyGas: 8n * GWEI, stake: STAKE };
+    const committedLeaf = (index: number) => ({
+      ...{ kind: "Exit", owner: new Uint8Array(20), receiver: new Uint8Array(20), asset: 0, index },
+      ...{ amount: index < 1_000 ? 1n : STAKE, fee: 0n, fillDeadline: BigInt(index) },
+    });
+    const node = { at: {}, replica: { ledger: { committedLeaf }, final: { batch: { state: { nextLeaf: 0 } } } } };
+    const seen = { reads: 0 };
+    const fill = ROLLUP_VAULT.dynamic.encodeFunctionResult("fillOf", [ZeroAddress, isClaimed]);
+    const exits = new Exits({
+      ...{ db, clock, config, budget: new Budget(db, config, clock), account: { costOf: async () => GWEI } },
+      runner: { between: async (read: (node: object) => unknown) => read(node) },
+      reader: { callAt: async () => (seen.reads++, fill) },
+    } as unknown as SponsorDeps);
+    const claim = (leaf: number) =>
+      exits.request(leaf, new AbortController().signal).then(
+        () => "OK",
+        (error: HttpError) => error.code ?? error,
+      );
+    return { seen, claim };
+  }
+
+  it("get a quarter of the budget for tiny amounts, and the rest for large ones [SPONSOR-7]", async () => {
+    const [{ claim }, codes] = [await scene(false), [] as string[]];
+    for (const leaf of [1, 2, 3, 1_000]) codes.push(await claim(leaf));
+    expect(codes).to.deep.equal(["OK", "OK", "BUDGET_SPENT", "OK"]);
+  });
+
+  it("read a paid withdrawal once, and keep reads for large amounts [SPONSOR-8]", async () => {
+    const { seen, claim } = await scene(true);
+    await Promise.all([1, 1, 1].map(claim));
+    expect(seen.reads).to.equal(1);
+    for (let leaf = 1; leaf < 300; leaf++) await claim(leaf);
+    expect([seen.reads, await claim(300), await claim(1_000)]).to.deep.equal([200, "RATE_LIMITED", "OK"]);
   });
 });

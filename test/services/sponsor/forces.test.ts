@@ -1,8 +1,13 @@
 import { expect } from "chai";
+import { hexlify } from "ethers";
+import { encodeSigned } from "../../../protocol/layer2/transactions/transactions";
+import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
+import { Budget } from "../../../services/sponsor/budget";
 import { Forces } from "../../../services/sponsor/forces";
+import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
-import { openTables } from "../../../services/sponsor/sponsorTables";
+import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 
 describe("The sponsor's forced transactions", () => {
   it("go to the sender again under the same key while they still apply, since a reorg may have dropped them", async () => {
@@ -12,11 +17,70 @@ describe("The sponsor's forced transactions", () => {
     let [now, spent] = [0, 0n];
     const send = async (key: string) => (keys.push(key), { outcome: { succeeded: true } });
     const forces = new Forces({
-      ...{ db, clock: { now: () => now }, runner: { between: async () => true }, log: { warn() {} } },
+      ...{
+        db,
+        clock: { now: () => now },
+        runner: { between: async () => ({ value: 1n, client: "a" }) },
+        log: { warn() {} },
+      },
       account: { send, view: async () => 5n, costOf: async () => 2n },
-      budget: { covers: async () => spent === 0n, spend: async (...[, , wei]: [0, 0, bigint]) => (spent += wei) },
+      budget: {
+        spent: async () => 0n,
+        covers: async () => spent === 0n,
+        spend: async (...[, , wei]: [0, 0, bigint]) => (spent += wei),
+      },
     } as unknown as SponsorDeps);
     for (now of [0, 59_999, 60_000]) await forces.step(new AbortController().signal);
     expect([keys, spent]).to.deep.equal([[keys[0], keys[0]], 7n]);
+  });
+});
+
+describe("The budget for forced moves", () => {
+  const STAKE = 3n * GWEI;
+
+  /** The budget pays for twenty moves, each of which costs a third of the site's wager. */
+  async function scene() {
+    const [db, clock] = [await openTables(openSqlite(":memory:")), { now: () => 0, monotonic: () => 0 }];
+    const config = { ...sponsorSettings.parse({}), dailyGas: 20n * GWEI, stake: STAKE };
+    const seen = { value: 0n, client: "", reads: 0, moves: 0 };
+    const forces = new Forces({
+      ...{ db, clock, config, budget: new Budget(db, config, clock), sequencer: { submit: async () => [] } },
+      runner: { between: async () => ({ result: { value: seen.value, client: seen.client } }) },
+      account: { view: async () => (seen.reads++, 0n), costOf: async () => GWEI, spare: async () => GWEI },
+    } as unknown as SponsorDeps);
+    /** Requests 30 moves at tables with the given wager, and returns how many were accepted. */
+    const accepted = async (value: bigint, seat?: string): Promise<number> => {
+      let count = 0;
+      for (let move = 0; move < 30; move++) {
+        const transaction = { kind: "SessionMove", session: ++seen.moves, player: 0, move: new Uint8Array() } as const;
+        Object.assign(seen, { value, client: seat ?? `seat ${seen.moves}` });
+        await forces
+          .request(hexlify(encodeSigned({ transaction, signature: new Uint8Array(64) })), new AbortController().signal)
+          .then(
+            () => count++,
+            ({ code }: HttpError) => expect(code).to.equal("BUDGET_SPENT"),
+          );
+      }
+      return count;
+    };
+    return { seen, accepted };
+  }
+
+  it("keeps half for the site's wager, however many free and small tables ask first [SPONSOR-7]", async () => {
+    const { accepted } = await scene();
+    expect([await accepted(0n), await accepted(1n), await accepted(STAKE - 1n), await accepted(STAKE)]).to.deep.equal([
+      5, 0, 5, 10,
+    ]);
+  });
+
+  it("treats a seat as free once it has cost more than its wager [SPONSOR-7]", async () => {
+    const { accepted } = await scene();
+    expect([await accepted(STAKE, "one seat"), await accepted(STAKE)]).to.deep.equal([5, 15]);
+  });
+
+  it("is checked with one read of the price for all requests [SPONSOR-8]", async () => {
+    const { seen, accepted } = await scene();
+    await accepted(STAKE);
+    expect(seen.reads).to.equal(1);
   });
 });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet } from "ethers";
+import { Wallet, hexlify, randomBytes } from "ethers";
 import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
@@ -21,30 +21,94 @@ describe("The sponsor's guests", () => {
   let now = 0;
 
   /** Returns the guests' duties of two processes with one database and one purse. */
-  async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint) {
-    const clock = { now: () => now, monotonic: () => now };
-    const budget = new Budget(await openTables(openSqlite(":memory:")), config, clock);
-    const deps = { config, budget, clock, sequencer: api } as unknown as SponsorDeps;
+  async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint, changes = {}) {
+    const [clock, db] = [{ now: () => now, monotonic: () => now }, await openTables(openSqlite(":memory:"))];
+    const budget = new Budget(db, { ...config, ...changes }, clock);
+    const deps = { config: { ...config, ...changes }, db, budget, clock, sequencer: api } as unknown as SponsorDeps;
     const signer = await walletSigner(walletOf(0), VENUE);
     return [new Onboarding(deps, signer, chainId), new Onboarding(deps, signer, chainId), budget] as const;
   }
   const amountsOf = async ({ api }: Scene, owner: string) =>
     (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances.map(({ amount }) => amount));
-  const outcomeOf = (asked: Promise<bigint>) => asked.catch(({ code }: HttpError) => code);
+  const outcomeOf = (asked: Promise<unknown>) => asked.catch(({ code }: HttpError) => code);
+  let count = 0;
+  /** Returns a client with a new token. */
+  const client = (address = "a") => ({ id: `client:${count++}`, address });
+  const newPlayer = (): string => hexlify(randomBytes(20));
 
   it("get an account and no gift on BSC [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [[onboarding], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
-      const responses = [await onboarding.welcome(address, "a"), await outcomeOf(onboarding.welcome(address, "a"))];
-      expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ALREADY_FUNDED"], [1n]]);
+      const own = client();
+      for (const each of [own, own, client()]) await onboarding.open(address, each);
+      expect([await outcomeOf(onboarding.fund(address, own)), await amountsOf(scene, address)]).to.deep.equal([
+        "NO_GIFT",
+        [1n],
+      ]);
+    }));
+
+  it("get one account and one gift for a token, also from another process [SPONSOR-3]", () =>
+    funded(async (scene) => {
+      const [[one, other], own, ada, bob] = [await twoProcesses(scene, 97n), client(), newPlayer(), newPlayer()];
+      await one.open(ada, own);
+      expect([await outcomeOf(other.open(bob, own)), await outcomeOf(other.fund(bob, own))]).to.deep.equal([
+        "TOKEN_USED",
+        "TOKEN_USED",
+      ]);
+      await other.fund(ada, own);
+      await other.open(bob, client());
+      expect(await outcomeOf(one.fund(bob, own))).to.equal("TOKEN_USED");
+      expect([await amountsOf(scene, ada), await amountsOf(scene, bob)]).to.deep.equal([[config.gift + 1n], [1n]]);
+    }));
+
+  it("get no second gift when their balance is below the wager again [SPONSOR-3]", () =>
+    funded(async (scene) => {
+      const [[one, other], ada] = [await twoProcesses(scene, 97n, { stake: 2n * config.gift }), newPlayer()];
+      await one.fund(ada, client());
+      expect(await outcomeOf(other.fund(ada, client("b")))).to.equal("NO_GIFT");
+    }));
+
+  it("get accounts and gifts as a class of thirty at one address, with the default limits", () =>
+    funded(async (scene) => {
+      const [onboarding] = await twoProcesses(scene, 97n);
+      const gifts = Array.from({ length: 30 }, async () => {
+        const [pupil, own] = [newPlayer(), client("school")];
+        return onboarding.open(pupil, own).then(() => onboarding.fund(pupil, own));
+      });
+      expect(await Promise.all(gifts)).to.deep.equal(Array(30).fill(config.gift));
+    }));
+
+  it("get accounts when the gifts have run out, up to the limits for accounts [SPONSOR-4]", () =>
+    funded(async (scene) => {
+      const [onboarding] = await twoProcesses(scene, 97n, { dailyGifts: 0n, dailyAccounts: 2, accountsPerIp: 1 });
+      const codes = [await outcomeOf(onboarding.fund(newPlayer(), client()))];
+      for (const address of "aabc") codes.push(await outcomeOf(onboarding.open(newPlayer(), client(address))));
+      expect(codes).to.deep.equal(["BUDGET_SPENT", undefined, "IP_RATE_LIMITED", undefined, "BUDGET_SPENT"]);
+    }));
+
+  it("get no gift that would leave the purse without funds for accounts [SPONSOR-4]", () =>
+    funded(async (scene) => {
+      const [onboarding] = await twoProcesses(scene, 97n, { gift: FUNDS, dailyGifts: 5n * FUNDS });
+      expect(await outcomeOf(onboarding.fund(newPlayer(), client()))).to.equal("SPONSOR_BALANCE_LOW");
+    }));
+
+  it("can ask again for a gift that never reached the sequencer", () =>
+    funded(async ({ api }) => {
+      const flaky = Object.assign(Object.create(api), {
+        submit: () => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE")),
+      });
+      const [[onboarding], ada] = [await twoProcesses({ api: flaky }, 97n), newPlayer()];
+      expect(await outcomeOf(onboarding.fund(ada, client()))).to.equal("BUSY");
+      delete flaky.submit;
+      expect(await onboarding.fund(ada, client())).to.equal(config.gift);
     }));
 
   it("get one gift each from two processes that are asked at once [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
       const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
-      await Promise.all([one, other].map((each) => outcomeOf(each.welcome(ada, "a"))));
-      await Promise.all([one.welcome(bob, "b"), other.welcome(eve, "e")]);
+      await Promise.all([one, other].map((each) => outcomeOf(each.fund(ada, client("a")))));
+      await Promise.all([one.fund(bob, client("b")), other.fund(eve, client("e"))]);
       for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
     }));
 
@@ -58,7 +122,7 @@ describe("The sponsor's guests", () => {
       const charged: bigint[] = [];
       for (const submit of submits) {
         const [onboarding, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
-        expect(await outcomeOf(onboarding.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
+        expect(await outcomeOf(onboarding.fund(Wallet.createRandom().address, client("a")))).to.equal("BUSY");
         charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
       }
       expect(charged).to.deep.equal([config.gift, 0n, 0n]);
@@ -89,7 +153,8 @@ describe("The sponsor's guests", () => {
     const db = await openTables(openSqlite(":memory:"));
     const budget = new Budget(db, config, { now: () => now });
     await budget.spend("gifts", "a", budget.limit("gifts", "a"));
-    const covered = () => Promise.all([budget.covers("gifts", "a", 1n), budget.covers("forces", "a", 1n)]);
+    const covered = () =>
+      Promise.all((["gifts", "names"] as const).map(async (purpose) => (await budget.left(purpose, "a")) > 0n));
     expect(await covered()).to.deep.equal([false, true]);
     now += DAY_MS;
     expect(await covered()).to.deep.equal([true, true]);

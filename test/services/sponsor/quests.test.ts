@@ -3,7 +3,9 @@ import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/cont
 import { openPostgres } from "../../../runtime/sql/postgres";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { Budget } from "../../../services/sponsor/budget";
+import { ReadLimit } from "../../../services/sponsor/chainReads";
 import { Quests } from "../../../services/sponsor/quests";
+import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables, type SponsorDb } from "../../../services/sponsor/sponsorTables";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
@@ -30,8 +32,8 @@ describe("The sponsor's quests on PostgreSQL", () => {
 
   /** Player `n` sits at the tables from `100 * n` on. A network address can pay for three quests. */
   function scene(estimate: (key: string) => bigint = () => 100_000n, succeeded = true) {
-    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[] };
-    const clock = { now: () => world.now };
+    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[], reads: 0 };
+    const clock = { now: () => world.now, monotonic: () => world.now };
     const send = (key: string, call: Call) => {
       const deps = {
         ...{ rollup: {}, store: { transactions: { find: async () => undefined } } },
@@ -43,6 +45,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
       return sendOnce(deps as unknown as SendDeps, key, call, signal);
     };
     const view = async (_abi: unknown, to: string, name: string) => {
+      world.reads++;
       if (name === "hasClaimed") return false;
       if (to === BROKEN) throw new Error("malformed answer");
       return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
@@ -53,11 +56,17 @@ describe("The sponsor's quests on PostgreSQL", () => {
     });
     const quests = new Quests({
       ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
-      budget: new Budget(db, { dailyGifts: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 }, clock),
+      budget: new Budget(
+        db,
+        { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
+        clock,
+      ),
+      reads: new ReadLimit(0.5, clock),
       account: { send, view, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);
-    const sit = (leaf: number, client = `${leaf}`) => quests.request(1n, leaf, 0, client, signal);
+    const sit = (leaf: number, client = `${leaf}`) =>
+      quests.request(1n, leaf, 0, { id: client, address: client }, signal);
     const win = async (player: number, rules = "0x"): Promise<void> => {
       const [owner, opening] = [ownerOf(player), `${100 * player}`];
       await sit(100 * player);
@@ -91,6 +100,14 @@ describe("The sponsor's quests on PostgreSQL", () => {
     expect(seats.map(({ leaf }) => leaf))
       .to.include(100n)
       .and.have.length(8 + 5);
+  });
+
+  it("read the chain once per quest and player, and only a few times for one client [SPONSOR-8]", async () => {
+    const { world, sit } = scene();
+    for (const leaf of [100, 100, 101, 200]) await sit(leaf);
+    expect(world.reads).to.equal(3);
+    for (let player = 3; player < 40; player++) await sit(100 * player, "thief").catch(() => undefined);
+    expect(world.reads).to.equal(3 + 15);
   });
 
   it("count and claim for others while one table's rules fail", async () => {

@@ -10,6 +10,7 @@ import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
 import { nameConsent } from "../../../protocol/apps/people/nameClaims";
 import { nodeOf } from "../../../protocol/apps/people/names";
 import { RESERVE_GAS } from "../../../relayer/app/monitor";
+import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
 import { openSqlite } from "../../../runtime/sql/sqlite";
@@ -19,7 +20,7 @@ import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { PostedApi } from "../../../sdk/site/postedApi";
-import { openTables } from "../../../services/sponsor/sponsorTables";
+import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import type { Rollup, RollupVault } from "../../../typechain-types";
@@ -73,8 +74,9 @@ describe("The sponsor", () => {
   }
 
   /** Returns the code of the sponsor's answer. */
-  async function post(name: string, body: object, from = `10.1.0.${++clients}`): Promise<string> {
-    const headers = { "content-type": "application/json", "x-forwarded-for": from };
+  async function post(name: string, body: object, from = `10.1.${clients >> 8}.${clients & 255}`): Promise<string> {
+    const token = new Tokens(loadTokenSecret(site.tokenSecretFile)).issue(`client:${++clients}`, 60);
+    const headers = { "content-type": "application/json", "x-forwarded-for": from, authorization: `Bearer ${token}` };
     const response = await fetch(`${sponsor.url}/sponsor/${name}`, {
       method: "POST",
       headers,
@@ -138,7 +140,10 @@ describe("The sponsor", () => {
     await until(async () => (await vault.heldOf(0)) > 0n);
     await restart();
     await until(async () => (await readiness()).ready);
-    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([15n * GIFT, [1n]]);
+    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([
+      15n * GIFT + GWEI,
+      [1n],
+    ]);
   });
 
   it("gives a guest one gift, however often it asks", async () => {
@@ -287,9 +292,21 @@ describe("The sponsor", () => {
     expect(await Promise.all(responses.map((body) => post("forces", body)))).to.deep.equal([
       ...["FORCE_ALREADY_PENDING", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
     ]);
+    const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
+    const charged = await (await openTables(engine)).selectFrom("sponsor_spending").select("client").execute();
+    await engine.close();
+    expect(charged).to.deep.include({ client: `seat 0 of ${session.index} at ${session.opening}` });
     await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n);
     expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
+
+    // Illegal moves use up the limit of their own seat, and forged ones use up nothing.
+    const current = (await api.session(session)) as L2Session;
+    const illegal = hexlify(await bob.account.signMove(current, 1, Uint8Array.of(4)));
+    for (let count = 0; count < 30; count++)
+      expect(await post("forces", { signed: `${illegal.slice(0, -8)}00000000` })).to.equal("NOT_APPLICABLE");
+    expect(await post("forces", { signed: illegal })).to.equal("NOT_APPLICABLE");
+    await until(async () => (await post("forces", { signed: illegal })) === "RATE_LIMITED");
 
     // The row of the first withdrawal is still there.
     const next = {
@@ -305,13 +322,14 @@ describe("The sponsor", () => {
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n);
   });
 
-  it("hands the sequencer what it is asked to force, and refunds the client's limit", async () => {
+  it("hands the sequencer what it is asked to force, and refunds the budget", async () => {
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const db = await openTables(engine);
     // The test says when the transaction is due.
     await restart({ forceAfterSeconds: 3_600 });
     const spending = db.selectFrom("sponsor_spending").select("gwei");
-    const spent = async () => (await spending.where("client", "=", "10.3.0.1").executeTakeFirst())?.gwei;
+    const spent = async () =>
+      (await spending.where("client", "=", `balance ${balance.index}`).executeTakeFirst())?.gwei;
     const { account, balance } = await guest();
     const receiver = getBytes(Wallet.createRandom().address);
     const signed = await account.signOnly({
@@ -322,7 +340,7 @@ describe("The sponsor", () => {
       fee: 0n,
       fillDeadline: 0n,
     });
-    await until(async () => (await post("forces", { signed: hexlify(signed) }, "10.3.0.1")) === "OK");
+    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "OK");
     expect(await spent()).to.be.above(0n);
     expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });
     await until(async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE");
@@ -342,6 +360,8 @@ describe("The sponsor", () => {
     await restart({ domain: "dice" });
     expect([await offer(), await post("names", await nameRequest("ada", ada))]).to.deep.equal([{}, "NO_DOMAIN"]);
     await buyName(deployment, "dice", key.address);
+    // A restart discards the cached owner of the domain.
+    await restart({ domain: "dice" });
     expect(await offer()).to.deep.equal({ domain: "dice" });
     expect([
       await post("names", await nameRequest("ada", ada)),
@@ -372,5 +392,6 @@ describe("The sponsor", () => {
       await ask("10.2.0.3"),
       await ask("10.2.0.4"),
     ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
+    expect(await post("accounts", { address: Wallet.createRandom().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 });

@@ -1,17 +1,68 @@
+import { join } from "node:path";
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
 import { createHttpApi } from "../../../runtime/http/httpApi";
+import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { systemClock } from "../../../runtime/systemClock";
+import { ReadLimit } from "../../../services/sponsor/chainReads";
 import { sponsorRoutes, type Duties } from "../../../services/sponsor/sponsorRoutes";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const clock = { ...systemClock, monotonic: () => 0 };
 
 describe("The sponsor's limits", () => {
-  it("count questions about advances, each of which takes a turn of the follower", async () => {
-    let turns = 0n;
-    const api = createHttpApi([], { error: () => undefined });
-    sponsorRoutes(api, { exits: { max: async () => turns++ } } as unknown as Duties, {
-      ...systemClock,
-      monotonic: () => 0,
-    });
+  function scene() {
+    const [secretFile, seen] = [join(temporaryFolder("sponsor-"), "secret"), { turns: 0n }];
+    const [api, request] = [createHttpApi([], { error: () => undefined }, secretFile), async () => 0n];
+    const duties = {
+      ...{ onboarding: { open: request, fund: request }, exits: { request, max: async () => seen.turns++ } },
+      ...{ forces: { request }, quests: { request }, names: { request } },
+    };
+    sponsorRoutes(api, duties as unknown as Duties, clock);
+    const post = async (name: string, payload: object, token?: string) => {
+      const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+      return (await api.inject({ method: "POST", url: `/sponsor/${name}`, payload, headers })).statusCode;
+    };
+    return { api, seen, post, tokens: new Tokens(loadTokenSecret(secretFile)) };
+  }
+
+  it("answer all questions about fast withdrawals with one turn of the follower [SPONSOR-8]", async () => {
+    const { api, seen } = scene();
     for (let count = 0; count < 60; count++) await api.inject("/sponsor/fast-withdrawals");
-    expect(turns).to.equal(50n);
+    expect(seen.turns).to.equal(1n);
+  });
+
+  it("need a valid client token for accounts, gifts, quests and names", async () => {
+    const [{ post, tokens }, address] = [scene(), ZeroAddress];
+    const given = [undefined, tokens.issue("client:a", -1), tokens.issue("seat:a", 60), tokens.issue("client:a", 60)];
+    for (const [name, body] of Object.entries({
+      ...{ accounts: { address }, fund: { address }, quests: { quest: 1, leaf: 1, seat: 0 } },
+      names: { address, label: "ada", deadline: 1, consent: "0x00" },
+    }))
+      expect(await Promise.all(given.map((token) => post(name, body, token))), name).to.deep.equal([
+        401, 401, 401, 200,
+      ]);
+  });
+
+  it("let a player at a flooding address force a move and claim, without a token [SPONSOR-7]", async () => {
+    const { post, tokens } = scene();
+    const flood = Array.from({ length: 500 }, (_, at) =>
+      post("accounts", { address: ZeroAddress }, tokens.issue(`client:${at}`, 60)),
+    );
+    expect(await Promise.all(flood)).to.include(429);
+    expect([await post("forces", { signed: "0x00" }), await post("claims", { leaf: 1 })]).to.deep.equal([200, 200]);
+  });
+
+  it("allow one address a quarter of the chain reads, and all addresses together no more than the total [SPONSOR-8]", () => {
+    const reads = new ReadLimit(0.5, clock);
+    const admitted = (address: string): number =>
+      Array.from({ length: 200 }).filter((_, at) => {
+        try {
+          return (reads.admit({ id: `${address} ${at}`, address }), true);
+        } catch {
+          return false;
+        }
+      }).length;
+    expect(["a", "b", "c", "d", "e"].map(admitted)).to.deep.equal([150, 150, 150, 150, 0]);
   });
 });

@@ -48,7 +48,13 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, appDirectory: folder, network: () => STARTING },
       ...{ sequencer: url, rpcUrl: url, sponsor: url, indexer: url, files: url, proxies: [] },
-      ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
+      ...{
+        otherChains: { 5611: url },
+        callsPerSecond: 3,
+        totalCallsPerSecond: 100,
+        tokenDifficulty: 1,
+        tokensPerIp: 200,
+      },
     };
     web = await webWith({});
   });

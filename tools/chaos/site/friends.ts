@@ -1,7 +1,7 @@
 import { CHAT_LIMITS } from "../../../protocol/nostr/chat";
 import { orAborted } from "../../../runtime/async/abort";
 import { relayInfo } from "../../../sdk/nostr/relayInfo";
-import { requestFunds } from "../../../sdk/site/sponsor";
+import { requestAccount } from "../../../sdk/site/sponsor";
 import { openChat } from "../../../test/support/scenes/chatScene";
 import { serverFor, type Step, type Visit } from "./visit";
 
@@ -23,7 +23,7 @@ export async function friends({ network, promises, signal }: Visit): Promise<Ste
   };
   const [ann, bob] = [await open(), await open()];
   for (const { account, chat, sign } of [ann, bob]) {
-    await requestFunds(serverFor(network, VISITOR), account);
+    await requestAccount(serverFor(network, VISITOR), account);
     await chat.bind(sign);
   }
   await ann.chat.befriend(bob.account);

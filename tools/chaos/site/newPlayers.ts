@@ -4,6 +4,7 @@ import { openSqlite } from "../../../runtime/sql/sqlite";
 import { systemClock } from "../../../runtime/systemClock";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
+import type { Server } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds, askToForce } from "../../../sdk/site/sponsor";
 import { Budget } from "../../../services/sponsor/budget";
@@ -50,10 +51,11 @@ export function guests(visit: Visit): Step {
       return beyond > 0n ? beyond : 0n;
     });
   }
+  const servers = lines.map((_, visitor) => serverFor(network, visitor));
   let turn = 0;
   return async () => {
     const visitor = turn++ % IP_COUNT;
-    const [line, server] = [lines[visitor] as string[], serverFor(network, visitor)];
+    const [line, server] = [lines[visitor] as string[], servers[visitor] as Server];
     const player = line.at(-1) as string;
     await Promise.any([requestFunds(server, player), requestFunds(server, player)]).catch((error: AggregateError) => {
       throw error.errors[0];

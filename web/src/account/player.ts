@@ -1,6 +1,7 @@
 import { computed } from "@preact/signals";
 import type { TableSettings } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
+import { ensureToken } from "../../../sdk/site/clientToken";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
@@ -51,6 +52,8 @@ function ownerOf(account: Remembered): Owner {
  */
 export async function becomePlayer(settings: TableSettings, signal: AbortSignal): Promise<PlayerAccount> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
+  // The proof of work runs while the user signs in.
+  void ensureToken(server);
   const owner = ownerOf(await signIn());
   if (signal.aborted) throw new UserFacingError("CANCELLED", t("Cancelled."));
   if (stake === 0n) return enter(server, ready, owner, store, stake);

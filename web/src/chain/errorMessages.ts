@@ -2,6 +2,8 @@ import { SdkError } from "../../../sdk/errors";
 import { ServerError } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
+const NO_TOKEN = t("This site could not verify your browser. Try again in a moment.");
+
 /**
  * The message shown to players for each error code from layer 2, the SDK or this site's server. Each one states the
  * cause and what to do.
@@ -36,6 +38,9 @@ const SENTENCES: Readonly<Record<string, string>> = {
   ),
   BUDGET_SPENT: t("This site has used today’s budget for new players. Try again tomorrow, or deposit your own funds."),
   IP_RATE_LIMITED: t("Your IP address has reached today’s limit. Try again tomorrow, or deposit your own funds."),
+  NO_GIFT: t("You have already received your test funds. Make a deposit from the Wallet page."),
+  TOKEN_REQUIRED: NO_TOKEN,
+  TOKEN_USED: NO_TOKEN,
   WRONG_PHASE: t("Another player has already taken this seat."),
   UNKNOWN_LEAF: t("This table no longer exists."),
   UNKNOWN_L2_LEAF: t("This table no longer exists."),

@@ -4,6 +4,9 @@ import type { FastifyInstance } from "fastify";
 export function enableCors(api: FastifyInstance): void {
   api.addHook("onRequest", async (request, reply) => {
     if (!request.url.startsWith("/rollup")) return;
-    reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "access-control-allow-headers": "authorization, content-type",
+    });
   });
 }

@@ -4,7 +4,7 @@ import { Chat } from "../../../../sdk/chat/chat";
 import type { Message } from "../../../../sdk/chat/messages";
 import { ProtectedStore } from "../../account/protectedStore";
 import { remembered } from "../../account/remembered";
-import { readyNetwork, requireNetwork } from "../../chain/networkState";
+import { readyNetwork, requireNetwork, server } from "../../chain/networkState";
 import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
 
 /**
@@ -76,7 +76,15 @@ effect(() => {
     if (secret === undefined) return keepChatNote(account, null);
     const { chainId, rollup } = requireNetwork();
     const chat: Chat = new Chat({
-      ...{ origin: location.origin, chainId, rollup, account, secret: hexToBytes(secret), seen: readSoFar().seen },
+      ...{
+        origin: server.origin,
+        server,
+        chainId,
+        rollup,
+        account,
+        secret: hexToBytes(secret),
+        seen: readSoFar().seen,
+      },
       onChange: () => void (isEnded || (current.value = { chat })),
       onLine: (from, text) => lineTakers.forEach((take) => take(from, text)),
     });

@@ -3,7 +3,7 @@ import { TOTAL_BPS } from "../../../../protocol/game/gameCall";
 import { firstItems, type LeafNamed, type SequencerApi } from "../../../../sdk/layer2/sequencerApi";
 import { after } from "../../../../sdk/site/layer1";
 import { ServerError } from "../../../../sdk/site/server";
-import { requestFunds } from "../../../../sdk/site/sponsor";
+import { tryGift } from "../../../../sdk/site/sponsor";
 import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
 import { requireFunds, transact, type ConnectedAccount } from "../../chain/transact";
@@ -47,7 +47,7 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
 export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
   const [{ site, address, review }, { price }] = [user, item.offer];
   const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
-  if ((await richest()) === undefined && site.network.isTestnet) await requestFunds(site.server, address);
+  if (((await richest())?.amount ?? -1n) < price) await tryGift(site.server, site.network, address);
   const [balance, nativeToken] = [await richest(), nativeTokenOf(site.home)];
   requireFunds(balance?.amount ?? 0n, price, nativeToken, t("Layer 2"));
   await review({

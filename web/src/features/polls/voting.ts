@@ -54,18 +54,20 @@ const KEEPER_FAILURES: Readonly<Record<string, string>> = {
 };
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
-  // Omit cookies, because a login cookie would identify the voter.
+  // Omit cookies and the client token, because they would identify the voter.
   const own = { credentials: "omit", signal: AbortSignal.timeout(KEEPER_MS) };
   const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
-  return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
-    const code = dynamicCode(cause.code);
-    if (REVERTS.includes(code)) throw new Reverted(code);
-    const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
-    if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
-    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper is not responding. Try again later."), {
-      cause,
-    });
-  });
+  return ask<Value>({ ...server, fetcher, isAnonymous: true }, KEEPER_PATH + path, body).catch(
+    (cause: ServerError): never => {
+      const code = dynamicCode(cause.code);
+      if (REVERTS.includes(code)) throw new Reverted(code);
+      const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
+      if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
+      throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper is not responding. Try again later."), {
+        cause,
+      });
+    },
+  );
 }
 
 const payeeOf = async (site: Site): Promise<string> => (await askKeeper<{ payee: string }>(site, "")).payee;

@@ -40,7 +40,7 @@ export function WorldPage() {
 
 function Visit({ contract }: { readonly contract: string | undefined }) {
   const { at, sit } = useLocation().query;
-  const world = useMemo(() => new World([server.origin], parseCell(at)), []);
+  const world = useMemo(() => new World([server.origin], parseCell(at), server), []);
   const [here, account] = [keyOf(world.land.here.value), remembered.value?.address];
   useEffect(() => {
     if (sit) return;

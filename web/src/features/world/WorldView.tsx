@@ -104,7 +104,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     const { Talk, relayAmong } = await import("./talk/talk");
     const relay = await relayAmong(land.origins);
     if (!isOpen) return;
-    const talk = (world.talk.value = new Talk(world, relay));
+    const talk = (world.talk.value = new Talk(world, relay, world.server));
     ends.push(() => talk.close());
   };
   const attempt = (): void => {

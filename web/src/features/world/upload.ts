@@ -15,7 +15,7 @@ const REASONS: Readonly<Record<string, string>> = {
  * succeeds.
  */
 export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<void> =>
-  uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
+  uploadFiles(server.origin, files, namedBy, { server }).catch(({ code }: ServerError) => {
     const why = REASONS[code] ?? t("The upload failed.");
     throw new UserFacingError(
       dynamicCode(code),

@@ -2,6 +2,7 @@ import { computed, signal } from "@preact/signals";
 import * as v from "valibot";
 import type { Pose } from "../../../../protocol/nostr/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../../protocol/apps/world/scene";
+import type { Server } from "../../../../sdk/site/server";
 import { i18n, t } from "../../ui/language";
 import { askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
@@ -92,7 +93,12 @@ export class World {
    * Starts a visit at the parcel `start`.
    * @param origins Origins of the file servers, in the order in which they are tried.
    */
-  constructor(origins: readonly string[], start: Cell) {
+  /** @param server The site's connection, whose client token the chat uses. The standalone viewer has none. */
+  constructor(
+    origins: readonly string[],
+    start: Cell,
+    readonly server?: Server,
+  ) {
     this.land = new Land(origins, start);
     this.travel(start);
   }

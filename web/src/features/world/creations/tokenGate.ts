@@ -39,7 +39,7 @@ function throwExplained(error: unknown): never {
  */
 async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) => Promise<Result>): Promise<Result> {
   const ignore = (): void => undefined;
-  const visit = given ?? joinRelay(server.origin, { onNear: ignore, onChat: ignore, onState: ignore });
+  const visit = given ?? joinRelay(server.origin, { server, onNear: ignore, onChat: ignore, onState: ignore });
   return use(visit)
     .catch(throwExplained)
     .finally(() => given ?? visit.close());

@@ -62,9 +62,11 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
     await transact(user, { label: t("Register file"), call: contract.call("pin", [digestOf(cid), size]) });
   }
-  await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
-    throw new UserFacingError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
-  });
+  await uploadFiles(site.server.origin, [bytes], { account: address }, { server: site.server }).catch(
+    (cause: ServerError): never => {
+      throw new UserFacingError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
+    },
+  );
 }
 
 export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {

@@ -3,6 +3,7 @@ import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
 import type { Visitor } from "../../../../../sdk/nostr/sight";
 import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";
+import type { Server } from "../../../../../sdk/site/server";
 import { t } from "../../../ui/language";
 import type { Land } from "../land/land";
 import type { Part } from "../models/readModels";
@@ -63,8 +64,10 @@ export class Talk {
   constructor(
     private readonly world: Surroundings,
     private readonly relay: string,
+    server?: Server,
   ) {
     this.visit = joinRelay(relay, {
+      server,
       onNear: (visitors) => (this.others.value = visitors),
       onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
       onState: (isConnected) => (this.isConnected.value = isConnected),
