@@ -128,9 +128,7 @@ export class RelayLink {
 
   private open(): void {
     const { closings } = this;
-    ensureToken(this.server)
-      .then(() => closings === this.closings && this.connect())
-      .catch(() => this.retry());
+    void ensureToken(this.server).then(() => closings === this.closings && this.connect());
   }
 
   private connect(): void {

@@ -69,7 +69,7 @@ describe("The SDK's client token", () => {
     expect(response.status).to.equal(200);
   });
 
-  it("goes to the site's sequencer and sockets, but not to other origins, with ballots or over a seat token [WEB-7]", async () => {
+  it("goes to the site's sequencer and sockets, but not to other origins, with ballots or over a seat token [WEB-9]", async () => {
     const { seen, server } = site();
     await ensureToken(server);
     seen.sent.length = 0;

@@ -46,7 +46,7 @@ describe("Requests to claim a withdrawal", () => {
     const [db, clock] = [await openTables(openSqlite(":memory:")), { now: () => 0, monotonic: () => 0 }];
     const config = { ...sponsorSettings.parse({}), dailyGas: 8n * GWEI, stake: STAKE };
     const committedLeaf = (index: number) => ({
-      ...{ kind: "Exit", owner: new Uint8Array(20), receiver: new Uint8Array(20), asset: 0, index },
+      ...{ kind: "Exit", owner: new Uint8Array(20), receiver: new Uint8Array(20), asset: 0, account: 1, nonce: 0n },
       ...{ amount: index < 1_000 ? 1n : STAKE, fee: 0n, fillDeadline: BigInt(index) },
     });
     const node = { at: {}, replica: { ledger: { committedLeaf }, final: { batch: { state: { nextLeaf: 0 } } } } };

@@ -66,7 +66,7 @@ describe("A site's file", () => {
     expect(rejected({ chains: [chainOf(writeDeploymentFile(97))] })).to.deep.equal(["chains.0.deployment"]);
     expect(rejected({ chains: [home, home] })).to.deep.equal(["chains"]);
     expect(rejected({ stake: 0.01 })).to.deep.equal(["sponsor.gift"]);
-    expect(rejected({ sponsor: { sender, dailyGifts: 0.01 } })).to.deep.equal(["sponsor.dailyGifts"]);
+    expect(rejected({ sponsor: { sender, dailyGifts: 0.005 } })).to.deep.equal(["sponsor.dailyGifts"]);
     expect(rejected({ stake: 1e-10, signer: sender })).to.deep.equal(["stake", "signer"]);
     expect(rejected({ sponsor: { sender: { privateKey: id("key") } } })).to.deep.equal(["sender.privateKey"]);
   });

@@ -62,7 +62,7 @@ describe("Buying a client token", () => {
     return { ...response.json<{ token: string; error?: string }>(), cookie: response.headers["set-cookie"] };
   }
 
-  it("yields the same token for a replay, which expires a week after the challenge [WEB-6]", async () => {
+  it("yields the same token for a replay, which expires a week after the challenge [WEB-8]", async () => {
     const [purchase, issuedAt] = [await solved(), time.now];
     const { token } = await redeem(purchase);
     time.now += 1_000 * CHALLENGE_SECONDS;
@@ -75,7 +75,7 @@ describe("Buying a client token", () => {
     expect(tokens.subjectOf(token)).to.equal(undefined);
   });
 
-  it("rejects a wrong solution, an edited challenge and another address's challenge [WEB-6]", async () => {
+  it("rejects a wrong solution, an edited challenge and another address's challenge [WEB-8]", async () => {
     const { challenge, solution } = await solved();
     const edited = (change: object) => ({ ...challenge, parameters: { ...challenge.parameters, ...change } });
     const responses = [
@@ -88,7 +88,7 @@ describe("Buying a client token", () => {
     expect((await redeem({ challenge: [[[]]], solution })).error).to.equal("BAD_REQUEST");
   });
 
-  it("gets harder after a network's daily number, also for challenges that it collected before [WEB-6]", async () => {
+  it("gets harder after a network's daily number, also for challenges that it collected before [WEB-8]", async () => {
     const [collected, errors, from] = [[] as object[], [] as unknown[], (at: number) => `2001:db8:0:${at}::1`];
     for (let at = 0; at < 4; at++) collected.push(await solved(from(at)));
     for (const at of [0, 0, 1, 2, 3, 0]) errors.push((await redeem(collected[at] as object, from(at))).error);
@@ -107,7 +107,7 @@ describe("Buying a client token", () => {
     expect(statuses).to.deep.equal([200, 200, 200, 429, 200]);
   });
 
-  it("sets and accepts the cookie only for the site's own origin [WEB-7]", async () => {
+  it("sets and accepts the cookie only for the site's own origin [WEB-9]", async () => {
     const [purchase, host] = [await solved(), "play.example"];
     const own = [{ "sec-fetch-site": "same-origin" }, { host, origin: "https://play.example" }];
     const foreign = [
