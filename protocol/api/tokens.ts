@@ -20,8 +20,8 @@ export const CHALLENGE_SECONDS = 600;
 
 /**
  * The part of an ALTCHA challenge that a solver needs. The solution is the counter for which PBKDF2 with SHA-256 and
- * `cost` iterations derives a 32-byte key that starts with `keyPrefix`. The password is `nonce`, followed by the counter
- * as a big-endian 32-bit integer. Byte strings are hex without a prefix.
+ * `cost` iterations derives a 32-byte key that starts with `keyPrefix`. The password is `nonce`, followed by the
+ * counter as a big-endian 32-bit integer. Byte strings are hex without a prefix.
  */
 export interface TokenChallenge {
   readonly parameters: {

@@ -31,8 +31,9 @@ export function acceptTokens(server: Server, tokens: Tokens | undefined): void {
 }
 
 /**
- * Returns true if a browser sent a request on behalf of another origin. `SameSite` cookies do not rule this out, because
- * subdomains and other ports belong to the same site. Not every browser sends `Sec-Fetch-Site` when it opens a WebSocket.
+ * Returns true if a browser sent a request on behalf of another origin. `SameSite` cookies do not rule this out,
+ * because subdomains and other ports belong to the same site. Not every browser sends `Sec-Fetch-Site` when it opens a
+ * WebSocket.
  */
 export function isCrossOrigin({ origin, host, "sec-fetch-site": site }: RequestHead["headers"]): boolean {
   if (site !== undefined) return site !== "same-origin" && site !== "none";
@@ -41,8 +42,8 @@ export function isCrossOrigin({ origin, host, "sec-fetch-site": site }: RequestH
 
 /**
  * Returns the token of a request and its subject, or undefined unless the token is valid. Like the reverse proxy, this
- * considers only the first of the bearer token, the query parameter and the cookie that is present. The cookie is ignored
- * if another origin made the request.
+ * considers only the first of the bearer token, the query parameter and the cookie that is present. The cookie is
+ * ignored if another origin made the request.
  */
 export function verifiedToken(
   server: Server,

@@ -22,8 +22,8 @@ export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"
 /**
  * Describes how to reach a site's web server, which serves the web app and its API.
  *
- * The SDK buys a client token with a proof of work when the site asks for one, and sends it to this origin only. Objects
- * with the same `origin` and `fetcher` share one token, and therefore one client's rate limits.
+ * The SDK buys a client token with a proof of work when the site asks for one, and sends it to this origin only.
+ * Objects with the same `origin` and `fetcher` share one token, and therefore one client's rate limits.
  */
 export interface Server {
   /** The site's origin, without a path or trailing slash, such as `https://play.example`. */

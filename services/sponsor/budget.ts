@@ -41,8 +41,8 @@ const budgetSpent = (purpose: Purpose): HttpError =>
   );
 
 /**
- * Enforces the sponsor's spending limits per UTC day: in total, and either per IP address or by the value at risk. All processes that use the same
- * database share these limits.
+ * Enforces the sponsor's spending limits per UTC day: in total, and either per IP address or by the value at risk. All
+ * processes that use the same database share these limits.
  */
 export class Budget {
   constructor(

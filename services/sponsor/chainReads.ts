@@ -23,7 +23,9 @@ export class ReadCache<Value> {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  /** Returns the cached outcome, or else calls `read`. Nothing is cached if `read` throws before it returns a promise. */
+  /**
+   * Returns the cached outcome, or else calls `read`. Nothing is cached if `read` throws before it returns a promise.
+   */
   get(key: string, read: () => Promise<Value>): Promise<Value> {
     const [now, known] = [this.clock.monotonic(), this.reads.get(key)];
     if (known !== undefined && now < known.until) return known.value;

@@ -58,7 +58,8 @@ export class FreeNames {
   /**
    * Queues a name for registration, and charges its gas to the daily limit of the client's IP address.
    *
-   * Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT, SPONSOR_BALANCE_LOW, RATE_LIMITED, or the errors of `Budget.demand`.
+   * Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT, SPONSOR_BALANCE_LOW, RATE_LIMITED, or the errors of
+   * `Budget.demand`.
    */
   async request(
     { label, address, deadline, consent }: NameRequest,

@@ -224,7 +224,9 @@ export class Quests {
     return terms && !(await this.hasClaimed(player, signal)) ? terms : undefined;
   }
 
-  /** Does the same as `open` for a request, with as few chain reads as possible. `claim` checks again before it pays. */
+  /**
+   * Does the same as `open` for a request, with as few chain reads as possible. `claim` checks again before it pays.
+   */
   private async openFor(client: Requester, player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
     const { reads } = this.deps;
     const found = await this.quests.get(`${player.quest}`, () => {

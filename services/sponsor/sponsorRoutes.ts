@@ -15,7 +15,9 @@ import type { Onboarding } from "./onboarding";
 import type { Quests } from "./quests";
 import { nameLabel } from "./sponsorConfig";
 
-/** The limit on requests that make the sponsor query the sequencer, which counts all of those queries as one client's. */
+/**
+ * The limit on requests that make the sponsor query the sequencer, which counts all of those queries as one client's.
+ */
 const SEQUENCER_RATES = { perSecond: 1, burst: 40, clientsPerAddress: 10 };
 /** Time for which the largest fast withdrawal is cached, because computing it interrupts the follower. */
 const MAX_WITHDRAWAL_MS = 1_000;

@@ -6,7 +6,9 @@ import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 export interface ForceRow {
   subject: string;
   signed: string;
-  /** The seat or balance that was charged for the transaction. `day` and `gwei` are the day and amount of the charge. */
+  /**
+   * The seat or balance that was charged for the transaction. `day` and `gwei` are the day and amount of the charge.
+   */
   client: string;
   day: bigint;
   gwei: bigint;

@@ -57,7 +57,8 @@ interface UpstreamResponse {
  *
  * The web app's origin stores players' keys, so an upstream server must not be able to serve active content on it. Each
  * response is therefore rebuilt from allowlists, and one with a disallowed status or content type becomes a 502
- * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`isOwn`) receives the client's token, and may ask for one.
+ * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`isOwn`) receives the client's token, and may ask for
+ * one.
  */
 export async function forward(
   app: FastifyInstance,

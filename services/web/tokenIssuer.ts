@@ -69,8 +69,8 @@ export class TokenIssuer {
   }
 
   /**
-   * Returns the token that a solution buys, and its remaining lifetime in seconds. The token's subject and expiry depend
-   * only on the challenge, so submitting a solution again gains nothing.
+   * Returns the token that a solution buys, and its remaining lifetime in seconds. The token's subject and expiry
+   * depend only on the challenge, so submitting a solution again gains nothing.
    * @throws RATE_LIMITED or CHALLENGE_REJECTED
    */
   async redeem(buyer: Buyer, challenge: Challenge & { parameters: { data: Terms } }, solution: TokenSolution) {
@@ -87,8 +87,8 @@ export class TokenIssuer {
   }
 
   /**
-   * Counts an easy challenge when it is redeemed, and not when it is issued. Collecting challenges in advance then gains
-   * nothing, and nobody can make a neighbor's challenges harder without doing the work.
+   * Counts an easy challenge when it is redeemed, and not when it is issued. Collecting challenges in advance then
+   * gains nothing, and nobody can make a neighbor's challenges harder without doing the work.
    */
   private countEasy(address: string, nonce: string): void {
     const key = this.todayAt(address);
