@@ -1,43 +1,56 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
-import { request, type OutgoingHttpHeaders } from "node:http";
-import { join, resolve } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer, request, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http";
+import type { RequestOptions, ServerResponse } from "node:http";
+import { connect as connectHttp2, type ClientHttp2Session } from "node:http2";
+import { connect, type AddressInfo, type Socket } from "node:net";
+import { join } from "node:path";
 import { expect } from "chai";
+import { createSigner } from "fast-jwt";
 import type { FastifyInstance } from "fastify";
+import { WebSocket, WebSocketServer } from "ws";
 import { freePort } from "../../../devnet/nodes/nodes";
+import { HAPROXY_CONFIG, selfSignedCertificate, startHaproxy } from "../../../devnet/site/haproxy";
+import type { LocalProxy, LocalProxyOptions } from "../../../devnet/site/haproxy";
 import { until } from "../../../devnet/site/passTime";
 import { PAGE_PATHS_FILE } from "../../../protocol/api/siteNetwork";
+import { TOKEN_COOKIE, TOKEN_PARAMETER } from "../../../protocol/api/tokens";
+import { Tokens } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
 import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-const CADDYFILE = resolve(__dirname, "../../../ops/Caddyfile");
+const SECRET = "5".repeat(64);
+const tokens = new Tokens(SECRET);
+const bearer = (subject: string) => ({ authorization: `Bearer ${tokens.issue(subject, 600)}` });
+/** An upper bound for the requests with which a first visit loads the web app. */
+const FIRST_VISIT = 80;
 const NOWHERE = "http://127.0.0.1:9";
-const WEBSOCKET = { connection: "upgrade", upgrade: "websocket" };
+const WITHOUT_KEY = { connection: "upgrade", upgrade: "websocket" };
+const WEBSOCKET = { ...WITHOUT_KEY, "sec-websocket-key": `${"A".repeat(22)}==`, "sec-websocket-version": 13 };
 
 interface HostileRequest {
   readonly method: string;
   readonly path: string;
   readonly headers?: OutgoingHttpHeaders;
-  /** Status that the sender gets. Absent if the response breaks off, or if it depends on Caddy's version. */
+  /** Status that the sender gets. Absent if the proxy may close the connection instead. */
   readonly status?: number;
 }
 
 const HOSTILE_REQUESTS: Readonly<Record<string, HostileRequest>> = {
   "a WebSocket at a path that has none": { method: "GET", path: "/x", headers: WEBSOCKET, status: 404 },
   "a WebSocket to a relay that is down": { method: "GET", path: "/nostr", headers: WEBSOCKET, status: 502 },
-  "a WebSocket without a key": { method: "GET", path: "/lobby", headers: WEBSOCKET, status: 400 },
+  "a WebSocket without a key": { method: "GET", path: "/lobby", headers: WITHOUT_KEY, status: 400 },
   "an upgrade to an unknown protocol": {
     ...{ method: "POST", path: "/health", status: 404 },
     headers: { connection: "upgrade", upgrade: "other" },
   },
   "headers that are too large": { method: "GET", path: "/", headers: { cookie: "x".repeat(20_000) } },
-  "a GET whose connection the site closes": { method: "GET", path: "/fault/close", status: 503 },
-  "a POST whose connection the site closes": { method: "POST", path: "/fault/close", status: 503 },
-  "a request whose connection the site resets": { method: "POST", path: "/fault/reset", status: 503 },
-  "a request whose response is not HTTP": { method: "POST", path: "/fault/garbage", status: 503 },
+  "a GET whose connection the site closes": { method: "GET", path: "/fault/close" },
+  "a POST whose connection the site closes": { method: "POST", path: "/fault/close" },
+  "a request whose connection the site resets": { method: "POST", path: "/fault/reset" },
+  "a request whose response is not HTTP": { method: "POST", path: "/fault/garbage", status: 502 },
   "a request whose response breaks off": { method: "GET", path: "/fault/truncate" },
   "a request that fails with a server error": { method: "GET", path: "/fault/error", status: 500 },
 };
@@ -69,58 +82,313 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   return { app, host: new URL(await app.listen({ host: "127.0.0.1", port: 0 })).host };
 }
 
-// With two sites, the response to an honest request shows whether Caddy considers the first one down.
-describe("Two sites behind ops/Caddyfile", () => {
-  let first: FastifyInstance;
-  let origin: string;
-  const cleanups: (() => Promise<unknown>)[] = [];
+interface Answer {
+  /** Undefined if the connection closed without a response. */
+  readonly status?: number | undefined;
+  readonly headers?: IncomingHttpHeaders;
+  readonly text?: string;
+}
 
-  /** Returns the name of the site that serves an honest visitor, or undefined if none does. */
-  async function servingSite(): Promise<string | undefined> {
-    const response = await fetch(`${origin}/network`).catch(() => undefined);
-    return response?.ok ? ((await response.json()) as { readonly name: string }).name : undefined;
+/** Sends a request with its path exactly as given, on a new connection unless `options` has an agent. */
+const send = (origin: string, path: string, options: RequestOptions = {}, body?: string): Promise<Answer> =>
+  new Promise((done) => {
+    const agent = options.createConnection === undefined ? false : undefined;
+    const sent = request(origin, { path, agent, ...options }, (response) => {
+      let text = "";
+      response.on("data", (chunk) => (text += chunk));
+      response.on("close", () => done({ status: response.statusCode, headers: response.headers, text }));
+    });
+    sent.on("error", () => done({})).end(body);
+  });
+
+/** Sends a request over HTTP/2, which needs no Content-Length for a body. */
+const sendHttp2 = (session: ClientHttp2Session, headers: OutgoingHttpHeaders, body?: string): Promise<Answer> =>
+  new Promise((done) => {
+    const stream = session.request(headers, { endStream: body === undefined });
+    stream.on("response", (given) => done({ status: given[":status"], headers: given })).on("error", () => done({}));
+    if (body !== undefined) stream.end(body);
+    stream.resume();
+  });
+
+const times = <Result>(count: number, each: (index: number) => Result): Result[] =>
+  Array.from({ length: count }, (_, index) => each(index));
+
+/** Starts a server that responds with its name and the request's headers, and holds requests whose URL has `hold`. */
+async function startUpstream(name: string) {
+  const held: ServerResponse[] = [];
+  const server = createServer(({ url = "", headers }, response) => {
+    if (url.includes("hold")) held.push(response);
+    else response.setHeader("set-cookie", "a=b").end(JSON.stringify({ name, headers }));
+  });
+  new WebSocketServer({ server }).on("connection", (socket) => socket.on("message", () => socket.send(name)));
+  await once(server.listen(0, "127.0.0.1", 4_096), "listening");
+  return { server, held, host: `127.0.0.1:${(server.address() as AddressInfo).port}` };
+}
+
+// With two sites, the response to an honest request shows whether the proxy considers the first one down.
+describe("Two sites behind ops/haproxy.cfg", () => {
+  let [sites, proxy] = [] as unknown as [Awaited<ReturnType<typeof startSite>>[], LocalProxy];
+
+  /** Returns the name of the site that serves an honest visitor. */
+  const servingSite = async (): Promise<unknown> =>
+    (JSON.parse((await send(proxy.origin, "/network")).text ?? "") as { readonly name: string }).name;
+
+  before(async () => {
+    sites = [await startSite("first"), await startSite("second")];
+    const [web = "", standby] = sites.map(({ host }) => host);
+    proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, web, standby });
+  });
+
+  after(async () => {
+    await proxy?.stop();
+    for (const { app } of sites) await app.close();
+  });
+
+  for (const [title, { path, status, ...options }] of Object.entries(HOSTILE_REQUESTS)) {
+    it(`keeps serving from the first site after ${title}`, async () => {
+      const answers = await Promise.all(times(5, () => send(proxy.origin, path, options)));
+      expect(await servingSite()).to.equal("first");
+      if (status !== undefined) expect(answers[0]?.status).to.equal(status);
+    });
   }
 
-  /** Resolves to the response's status once the request has ended, or to undefined if there was no response. */
-  const send = ({ method, path, headers = {} }: HostileRequest): Promise<number | undefined> =>
-    new Promise((done) => {
-      const sent = request(`${origin}${path}`, { method, headers, agent: false }, (response) =>
-        response.on("close", () => done(response.statusCode)).resume(),
-      );
-      sent.on("error", () => done(undefined)).end();
-    });
+  it("sends /rollup to the web server if the sequencer is another operator's, even with a seat token", async () => {
+    const { text } = await send(proxy.origin, "/rollup", { headers: bearer("seat:1/0") });
+    expect(text).to.contain("UPSTREAM_UNAVAILABLE");
+  });
+
+  it("moves visitors to the second site when the first one stops, and explains an outage of both", async () => {
+    await sites[0]?.app.close();
+    expect(await servingSite()).to.equal("second");
+    await sites[1]?.app.close();
+    const { status, text } = await send(proxy.origin, "/");
+    expect([status, text?.includes("site -- status")]).to.deep.equal([503, true]);
+  });
+});
+
+describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
+  type Upstream = Awaited<ReturnType<typeof startUpstream>>;
+  let [web, sequencer, proxy] = [] as unknown as [Upstream, Upstream, LocalProxy];
+  const cleanups: (() => unknown)[] = [];
+
+  async function start(options: Partial<LocalProxyOptions> = {}): Promise<void> {
+    const upstreams = { web: web.host, sequencer: sequencer.host };
+    proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, ...upstreams, ...options });
+    cleanups.push(proxy.stop);
+  }
+
+  /** Starts the proxy with TLS, and returns a function that opens an HTTP/2 connection to it. */
+  async function startWithTls(): Promise<() => ClientHttp2Session> {
+    const { certificate, ca } = selfSignedCertificate(temporaryFolder("proxy-"));
+    await start({ certificate });
+    return () => {
+      const session = connectHttp2(proxy.origin, { ca: readFileSync(ca) }).on("error", () => undefined);
+      cleanups.unshift(() => session.destroy());
+      return session;
+    };
+  }
+
+  /** Starts the proxy with some text of its configuration replaced. */
+  async function startEdited(from: string, to: string): Promise<void> {
+    const configFile = join(temporaryFolder("proxy-"), "haproxy.cfg");
+    writeFileSync(configFile, readFileSync(HAPROXY_CONFIG, "utf8").replaceAll(from, to));
+    await start({ configFile });
+  }
+
+  function open(localAddress = "127.0.0.1"): Socket {
+    const socket = connect({ host: "127.0.0.1", port: Number(new URL(proxy.origin).port), localAddress });
+    cleanups.push(() => socket.destroy());
+    return socket.on("error", () => undefined).resume();
+  }
+
+  const get = (path: string, options?: RequestOptions, body?: string) => send(proxy.origin, path, options, body);
+  const received = ({ text = "" }: Answer) => JSON.parse(text) as { name: string; headers: IncomingHttpHeaders };
+  const keysOf = async (table: string): Promise<string[]> =>
+    Array.from((await proxy.command(`show table ${table}`)).matchAll(/key=(\S+)/g), ([, key = ""]) => key);
+  const statusesOf = async (answers: Promise<Answer>[]) => (await Promise.all(answers)).map(({ status }) => status);
 
   beforeEach(async () => {
-    const sites = [await startSite("first"), await startSite("second")] as const;
-    first = sites[0].app;
-    cleanups.push(...sites.map((site) => () => site.app.close()));
-    origin = `http://127.0.0.1:${await freePort()}`;
-    const folder = temporaryFolder("caddy-");
-    const env = {
-      ...{ ...process.env, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder, CADDY_OPTIONS: "default_bind 127.0.0.1" },
-      ...{ DOMAIN: origin, SITES: sites.map(({ host }) => host).join(" ") },
-    };
-    const caddy = spawn("caddy", ["run", "--config", CADDYFILE], { env, stdio: "ignore" });
-    await once(caddy, "spawn");
-    const closed = once(caddy, "close");
-    cleanups.unshift(() => (caddy.kill("SIGKILL"), closed));
-    await until("the first site behind Caddy", async () => (await servingSite()) === "first");
+    [web, sequencer] = [await startUpstream("web"), await startUpstream("sequencer")];
   });
 
   afterEach(async () => {
     for (const cleanup of cleanups.splice(0)) await cleanup();
+    for (const { server } of [web, sequencer]) server.close().closeAllConnections();
   });
 
-  for (const [title, hostile] of Object.entries(HOSTILE_REQUESTS)) {
-    it(`keeps serving from the first site after ${title}`, async () => {
-      const status = await send(hostile);
-      expect(await servingSite()).to.equal("first");
-      if (hostile.status !== undefined) expect(status).to.equal(hostile.status);
-    });
-  }
+  it("counts expired, forged, unsigned and wrong-algorithm tokens as anonymous", async () => {
+    await start();
+    for (const sub of ["client:a", "seat:1/0"]) {
+      const claims = { sub, exp: Math.floor(Date.now() / 1_000) + 600 };
+      const invalid = [
+        ...[tokens.issue(sub, -1), new Tokens("6".repeat(64)).issue(sub, 600), tokens.issue("other:a", 600)],
+        ...[createSigner({ algorithm: "none" })(claims), createSigner({ key: SECRET, algorithm: "HS512" })(claims)],
+        ...[createSigner({ key: SECRET })({ sub }), tokens.issue(sub, 600).replace(/[^.]+$/, ""), "..", "x"],
+      ];
+      for (const token of invalid) await get("/rollup", { headers: { authorization: `Bearer ${token}` } });
+    }
+    expect(await keysOf("requests_by_client")).to.deep.equal(["127.0.0.1"]);
+  });
 
-  it("moves visitors to the second site when the first one stops", async () => {
-    await first.close();
-    expect(await servingSite()).to.equal("second");
+  it("counts a request by the first of its bearer token, query parameter and cookie", async () => {
+    await start();
+    const cookie = (subject: string) => ({ cookie: `a=b; ${TOKEN_COOKIE}=${tokens.issue(subject, 600)}` });
+    const query = (subject: string) => `/?${TOKEN_PARAMETER}=${tokens.issue(subject, 600)}`;
+    await get(query("client:no"), { headers: { ...bearer("client:bearer"), ...cookie("client:no") } });
+    await get(query("client:query"), { headers: cookie("client:no") });
+    const { headers } = received(await get("/rollup", { headers: cookie("client:cookie") }));
+    expect(headers.cookie).to.contain(TOKEN_COOKIE);
+    expect(await keysOf("requests_by_client")).to.have.members(["client:bearer", "client:query", "client:cookie"]);
+  });
+
+  it("counts a seat token as anonymous outside /rollup", async () => {
+    await start();
+    await get("/network", { headers: bearer("seat:1/0") });
+    expect(await keysOf("requests_by_client")).to.deep.equal(["127.0.0.1"]);
+  });
+
+  it("replaces forged forwarding headers", async () => {
+    await start();
+    const forged = { "x-forwarded-for": ["1.2.3.4", "5.6.7.8"], "x-forwarded-host": "a", "x-forwarded-proto": "https" };
+    for (const path of ["/network", "/rollup"]) {
+      const { headers } = received(await get(path, { headers: forged, localAddress: "127.0.0.7" }));
+      expect(headers).to.include({ "x-forwarded-for": "127.0.0.7", "x-forwarded-proto": "http" });
+      expect(headers).not.to.have.property("x-forwarded-host");
+    }
+  });
+
+  it("serves only its two hosts, and the sequencer only at the first", async () => {
+    const port = await freePort();
+    await start({ port, origin: "https://play.example", filesOrigin: "https://files.example:8443" });
+    const at = (host: string, path = "/") => send(`http://127.0.0.1:${port}`, path, { headers: { host } });
+    expect(received(await at("PLAY.example:443")).headers.host).to.equal("play.example");
+    expect(received(await at("files.example:8443")).name).to.equal("web");
+    const refused = [at("play.example:8443"), at("files.example"), at("other"), at("files.example:8443", "/rollup")];
+    expect(await statusesOf(refused)).to.deep.equal([421, 421, 421, 404]);
+  });
+
+  it("lets no spelling of a path reach metrics, readiness or the routes for peers", async () => {
+    await start();
+    const paths = [
+      ...["/metrics", "/metrics?a", "/%6detrics", "//metrics", "/api/../metrics", "/sponsor/%2e%2e/ready"],
+      ...["/rollup/../ready", "/rollup/%2e%2e/metrics", "/rollup/..%2fready", "/rollup/..\\ready", "/rollup;/../ready"],
+      ...["/rollup/snapshot", "/rollup/snapshot/", "/rollup/%73napshot", "/%72ollup/snapshot", "/rollup//entries"],
+      ...["/rollup/progress?a", "/rollup/certificates", "/rollup/entries;a", "/%72ollup"],
+    ];
+    for (const path of paths) expect((await get(path, { headers: bearer("seat:1/0") })).status, path).to.equal(404);
+    expect(received(await get("/ready")).name).to.equal("web");
+  });
+
+  it("keeps the sequencer's responses from acting as a page or setting cookies", async () => {
+    await start();
+    for (const headers of [{}, bearer("seat:1/0")]) {
+      const answer = await get("/rollup/games", { headers });
+      expect(received(answer).name).to.equal("sequencer");
+      expect(answer.headers?.["content-security-policy"]).to.contain("sandbox");
+      expect(answer.headers).not.to.have.property("set-cookie");
+    }
+  });
+
+  it("opens the sequencer's WebSocket only for a seat token", async () => {
+    await start();
+    const path = (subject: string) => `/rollup/ws?${TOKEN_PARAMETER}=${tokens.issue(subject, 600)}`;
+    const refused = ["/rollup/ws", path("client:a")].map((each) => get(each, { headers: WEBSOCKET }));
+    expect(await statusesOf(refused)).to.deep.equal([403, 403]);
+    const socket = new WebSocket(proxy.origin + path("seat:1/0"));
+    await once(socket, "open");
+    socket.send("");
+    expect(`${(await once(socket, "message"))[0]}`).to.equal("sequencer");
+    socket.terminate();
+  });
+
+  it("refuses large bodies for the sequencer, and HTTP/2 bodies without a length", async () => {
+    const session = (await startWithTls())();
+    const post = { ":method": "POST", ":path": "/rollup/transactions" };
+    const sized = (length: number, more = {}) =>
+      sendHttp2(session, { ...post, ...more, "content-length": length }, "x".repeat(length));
+    const seat = bearer("seat:1/0");
+    expect(await statusesOf([sized(12_000), sized(2_000, seat)])).to.deep.equal([200, 200]);
+    const refused = [
+      ...[sized(12_001), sized(2_001, seat), sendHttp2(session, post, "x"), sendHttp2(session, { ...post, ...seat }, "x")],
+      sendHttp2(session, { ...post, ":method": "GET" }, "x"),
+    ];
+    expect(await statusesOf(refused)).to.deep.equal(times(5, () => 413));
+    expect((await sendHttp2(session, { ":path": "/" })).headers).to.have.property("strict-transport-security");
+  });
+
+  it("gives a body that arrives slowly none of the sequencer's slots", async () => {
+    await start();
+    const head = `POST /rollup/hold HTTP/1.1\r\nhost: ${new URL(proxy.origin).host}\r\ncontent-length: 12000\r\n`;
+    // Large headers leave too little of the proxy's buffer for the whole body.
+    for (const padding of [1, 8_000])
+      times(20, (at) => open(`127.0.1.${at + 1}`).write(`${head}a: ${"a".repeat(padding)}\r\n\r\n${"x".repeat(11_000)}`));
+    await until("all requests", async () => (await keysOf("requests_by_client")).length === 20);
+    expect((await get("/rollup")).status).to.equal(200);
+    expect(sequencer.held).to.have.length(0);
+  });
+
+  it("leaves slots for others while one address stalls, and serves seats while all slots are taken", async () => {
+    await start();
+    void times(40, () => get("/rollup/hold"));
+    await until("one address's slots", async () => sequencer.held.length === 8);
+    expect((await get("/rollup", { localAddress: "127.0.0.2" })).status).to.equal(200);
+    void times(40, (at) => get("/rollup/hold", { localAddress: `127.0.1.${at + 1}` }));
+    await until("all slots", async () => sequencer.held.length === 16);
+    for (const subject of ["seat:1/0", "seat:probe"])
+      expect((await get("/rollup/ping", { headers: bearer(subject) })).status).to.equal(200);
+    expect(sequencer.held).to.have.length(16);
+  });
+
+  it("limits a flooding client, seat or address, but not the others at that address", async () => {
+    await start();
+    const exceed = (table: string, key: string, rate: string) =>
+      proxy.command(`set table ${table} key ${key} data.${rate} 100000`);
+    await exceed("requests_by_client", "127.0.0.1", "http_req_rate");
+    await exceed("requests_by_client", "client:flood", "http_req_rate");
+    await exceed("rollup_requests_by_address", "::ffff:127.0.0.2", "gpc0_rate");
+    const from = (localAddress: string, subject: string) => get("/rollup", { localAddress, headers: bearer(subject) });
+    const seatFlood = statusesOf(times(60, () => from("127.0.0.1", "seat:2/0")));
+    const refused = statusesOf([get("/rollup"), from("127.0.0.1", "client:flood"), from("127.0.0.2", "client:b")]);
+    const honest = [from("127.0.0.1", "seat:1/0"), from("127.0.0.1", "client:a"), from("127.0.0.2", "seat:1/1")];
+    expect(await statusesOf(honest)).to.deep.equal([200, 200, 200]);
+    expect(await refused).to.deep.equal([429, 429, 429]);
+    expect(await seatFlood).to.contain(429);
+  });
+
+  it("keeps room for seated addresses and for light users when connections are scarce", async () => {
+    // The threshold is lowered, so that the test needs few sockets.
+    await startEdited("fe_conn gt 4500", "fe_conn gt 10");
+    await get("/rollup", { headers: bearer("seat:1/0"), localAddress: "127.0.0.2" });
+    const [, others] = ["127.0.0.2", "127.0.0.3"].map((address) => times(30, () => open(address)));
+    await until("the refusals", async () => (others?.filter(({ closed }) => closed).length ?? 0) >= 14);
+    const asked = ["127.0.0.2", "127.0.0.3", "127.0.0.4"].map((localAddress) => get("/", { localAddress }));
+    expect(await statusesOf(asked)).to.deep.equal([200, undefined, 200]);
+  });
+
+  it("lets thirty anonymous visitors at one address load the web app at once and hold their WebSockets", async () => {
+    const connectVisitor = await startWithTls();
+    const sockets = times(4 * 30, () => new WebSocket(`${proxy.origin}/lobby`, { rejectUnauthorized: false }));
+    cleanups.unshift(() => sockets.forEach((socket) => socket.terminate()));
+    await Promise.all(sockets.map((socket) => once(socket, "open")));
+    const visits = times(30, connectVisitor).map(async (session) => {
+      await once(session, "remoteSettings");
+      return statusesOf(times(FIRST_VISIT, (at) => sendHttp2(session, { ":path": at < 10 ? "/rollup" : "/assets/a" })));
+    });
+    expect([...new Set((await Promise.all(visits)).flat())]).to.deep.equal([200]);
+    expect(sockets.every(({ readyState }) => readyState === WebSocket.OPEN)).to.equal(true);
+  });
+
+  it("counts an IPv6 /56 as one address, and IPv4 addresses on an IPv6 socket separately", async () => {
+    // The PROXY protocol lets the test choose addresses that this machine does not have.
+    await startEdited('bind "$BIND"', 'bind "$BIND" accept-proxy');
+    const sources = ["2001:db8:0:100::1", "2001:db8:0:1ff:f::2", "2001:db8:0:200::1", "::ffff:a00:1", "::ffff:a00:2"];
+    for (const source of sources) {
+      const socket = open();
+      socket.write(`PROXY TCP6 ${source} ::1 1 1\r\n`);
+      await get("/", { createConnection: () => socket, defaultPort: 80 });
+    }
+    const keys = ["2001:db8:0:100::", "2001:db8:0:200::", "10.0.0.1", "10.0.0.2"];
+    expect(await keysOf("requests_by_client")).to.have.members(keys);
+    expect(await keysOf("requests_by_address")).to.have.length(keys.length);
   });
 });
