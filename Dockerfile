@@ -17,7 +17,20 @@ COPY web web
 COPY ops ops
 COPY tools/build tools/build
 COPY tools/release tools/release
-RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1 && rm -r /app/ops
+RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1 \
+  && find /app/ops -mindepth 1 ! -name haproxy.cfg -delete
+
+# A site's reverse proxy, with Debian's current builds of HAProxy and lego. compose.site.yaml uses this stage.
+FROM ${NODE_IMAGE} AS proxy
+RUN apt-get update && apt-get upgrade -y \
+  && apt-get install -y --no-install-recommends ca-certificates haproxy lego libcap2-bin \
+  && setcap cap_net_bind_service=+ep /usr/sbin/haproxy && rm -r /var/lib/apt/lists/*
+ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps
+WORKDIR /app
+COPY --from=build /app .
+USER node
+ENTRYPOINT ["node", "dist/bin/site.js"]
+CMD ["proxy", "--config", "/config/site.yaml"]
 
 FROM ${NODE_IMAGE}
 ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps HEALTH_PORT=7400

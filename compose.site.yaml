@@ -1,49 +1,47 @@
-# Runs a site behind Caddy, with Prometheus and Grafana. See docs/guides/operate/host-site.md to create these files:
+# Runs a site behind HAProxy, with Prometheus and Grafana. See docs/guides/operate/host-site.md to create these files:
 #
-#   .env       Sets DOMAIN and GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
+#   .env       Sets GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
 #   site.yaml  The configuration that `site init` wrote. Its deployment files must be in deploy/deployments.
-#   keys/      The keystores and their passwords.
-#   data/      The sequencer's log and the databases. A site that is started without Docker uses the same directory.
+#   keys/      The keystores, their passwords and the token secret.
+#   data/      The sequencer's log, the databases and the TLS certificate. A site that is started without Docker uses the
+#              same directory.
 #
-# The last three must belong to user 1000: mkdir -p data && sudo chown -R 1000 site.yaml keys data
+# The last three must belong to user 1000: sudo chown -R 1000 site.yaml keys data
 #
 # The first start asks for confirmation before it spends any funds. Run it interactively with this command, and stop it
 # once the site is up:
 #   docker compose --file compose.site.yaml run --rm site
 #
-# All containers share one network namespace, so they communicate over 127.0.0.1. Only ports 80 and 443 are public.
+# All containers use the host's network, because a port that Docker publishes can hide the visitors' IP addresses. The
+# proxy listens on ports 80 and 443, and everything else only on 127.0.0.1.
 name: cos-gamenet-site
 
 x-joined: &joined
   restart: unless-stopped
-  network_mode: service:network
-  depends_on:
-    network: { condition: service_started, restart: true }
+  network_mode: host
   logging:
     driver: json-file
     options: { max-size: 50m, max-file: "10" }
 
 services:
-  # Owns the shared network namespace. It runs nothing else, because a crash would disconnect all other containers.
-  network:
-    image: caddy:2.10.2
-    restart: unless-stopped
-    entrypoint: [sleep, infinity]
-    init: true
-    ports:
-      - "80:80"
-      - "443:443"
-      - "127.0.0.1:3000:3000"
-      - "127.0.0.1:9090:9090"
-
-  caddy:
+  proxy:
     <<: *joined
-    image: caddy:2.10.2
-    environment:
-      DOMAIN: ${DOMAIN:?set DOMAIN in .env}
+    build: { context: ., target: proxy }
+    image: cos-gamenet-proxy:${RELAYER_VERSION:-1.0.0}
+    init: true
+    stop_grace_period: 30s
+    read_only: true
+    tmpfs: [/tmp]
+    # HAProxy gets this capability from its file, which no-new-privileges would prevent.
+    cap_drop: [ALL]
+    cap_add: [NET_BIND_SERVICE]
+    ulimits:
+      nofile: 65536
+    # The proxy faces the internet, so it gets none of the keystores.
     volumes:
-      - ./ops/Caddyfile:/etc/caddy/Caddyfile:ro
-      - caddy-data:/data
+      - ./site.yaml:/config/site.yaml:ro
+      - ./keys/token-secret:/config/keys/token-secret:ro
+      - ./data/site/proxy:/config/data/site/proxy
 
   site:
     <<: *joined
@@ -70,6 +68,7 @@ services:
     image: prom/prometheus:v3.5.0
     command:
       - --config.file=/etc/prometheus/site.yml
+      - --web.listen-address=127.0.0.1:9090
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=90d
     volumes:
@@ -81,6 +80,7 @@ services:
     image: grafana/grafana:12.1.1
     environment:
       PROMETHEUS_HOST: 127.0.0.1
+      GF_SERVER_HTTP_ADDR: 127.0.0.1
       GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?set GRAFANA_PASSWORD in .env}
       GF_USERS_ALLOW_SIGN_UP: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
@@ -92,6 +92,5 @@ services:
       - grafana-data:/var/lib/grafana
 
 volumes:
-  caddy-data:
   prometheus-data:
   grafana-data:

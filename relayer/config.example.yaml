@@ -205,7 +205,7 @@ api:
   publicUrl: https://relayer.example.org
   # Lets a process without roles accept channel states for the watchtower of another process on the same database.
   # channels: false
-  # IP addresses or CIDR ranges of the reverse proxies in front of this process, such as Caddy. The rate limits per IP
+  # IP addresses or CIDR ranges of the reverse proxies in front of this process, such as nginx. The rate limits per IP
   # address use the X-Forwarded-For header only if it comes from one of these. Empty by default.
   # proxies: [10.0.0.2]
 

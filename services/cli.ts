@@ -1,8 +1,9 @@
 import { Command } from "commander";
-import { withInitOptions, type InitOptions } from "../relayer/app/init/initOptions";
+import { withInitOptions } from "../relayer/app/init/initOptions";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
 import { systemClock } from "../runtime/systemClock";
+import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 
@@ -29,9 +30,25 @@ function add(name: string, description: string, act: (site: SiteConfig, yes: boo
     });
 }
 
-withInitOptions(withConfig("init"), 7_480).action(async (options: InitOptions) =>
-  (await (await import("./supervisor/initSite")).initSite(options, signal)).forEach(out),
-);
+withInitOptions(withConfig("init"), 7_480)
+  .option("--domain <host>", "domain at which players reach the site, such as play.example")
+  .option("--files-domain <host>", "second domain, which serves game boards and uploaded files")
+  .option("--email <address>", "contact for the certificate authority (default: hostmaster at the domain)")
+  .action(async (options: SiteInitOptions) =>
+    (await (await import("./supervisor/initSite")).initSite(options, signal)).forEach(out),
+  );
+
+withConfig("proxy")
+  .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificate (lego)")
+  .action(async ({ config }: { readonly config: string }) => {
+    const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config);
+    const { startProxy } = await import("./proxy/startProxy");
+    process.exitCode = await serve({ operator: "proxy", level: "info" }, async (log) => {
+      const started = await startProxy(settings, systemClock, log);
+      log.info({ origin: settings.haproxy.origin }, "proxy started");
+      return started;
+    });
+  });
 
 add("run", "run the preflight checks, then start and supervise all services", async (site, yes) => {
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);

@@ -90,6 +90,28 @@ web:
   # players' keys, so you must trust all of them.
   # e.g. passkeyDomain: example.com
 
+# The reverse proxy, which `npm run site -- proxy` runs. It serves both origins on the port of `origin`. See
+# docs/guides/operate/reverse-proxy.md.
+proxy:
+  # Port that answers ACME challenges and redirects all other requests to HTTPS.
+  httpPort: 80
+  # IP address to listen on. By default, the proxy listens on all IPv4 and IPv6 addresses.
+  # e.g. host: 203.0.113.5
+  # Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.
+  # e.g. monitorPort: 7489
+  # The web server and, optionally, a standby that takes over while the first is down. Defaults to this site's own.
+  # e.g. sites: ["10.0.0.2:7480", "10.0.0.1:7480"]
+  # Address of your own sequencer, if it runs on another machine. Never enter another operator's sequencer here,
+  # because it would receive your visitors' tokens.
+  # e.g. sequencer: 10.0.0.3:7482
+  # How lego obtains the certificate. `email` is the contact for the certificate authority, and defaults to hostmaster
+  # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
+  # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
+  # PEM file with your own certificate chain and its private key. If it is set, lego is not used.
+  # e.g. certificate: keys/site.pem
+  # Your own copy of ops/haproxy.cfg, for example with other limits.
+  # e.g. configFile: haproxy.cfg
+
 # The monitoring server, which serves /health, /ready and /metrics for all services.
 monitor:
   host: 127.0.0.1

@@ -85,7 +85,7 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - run: sudo apt-get install -y caddy
+      - run: sudo apt-get install -y haproxy lego pebble
       - run: npm run test:e2e -- --shard ${{ matrix.shard }}/4
 
   prove:

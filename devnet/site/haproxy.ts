@@ -1,12 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { isIP } from "node:net";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { Haproxy, type HaproxySettings } from "../../services/proxy/haproxy";
+import { HAPROXY_CONFIG } from "../../services/proxy/proxyConfig";
 import { endWithParent } from "../endWithParent";
-
-/** The configuration that a public site runs. */
-export const HAPROXY_CONFIG = resolve(__dirname, "../../ops/haproxy.cfg");
 
 export interface LocalProxyOptions extends Omit<HaproxySettings, "configFile" | "bind" | "origin"> {
   /** The port to listen on at 127.0.0.1. */

@@ -1121,6 +1121,50 @@ tests:
       - eval_time: 20m
         alertname: ServiceNotReady
         exp_alerts: []
+  - name: ProxyDown fires
+    interval: 1m
+    input_series:
+      - series: up{job="proxy",instance="site"}
+        values: 0+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ProxyDown
+        exp_alerts:
+          - exp_labels: { severity: critical, job: proxy, instance: site }
+            exp_annotations:
+              summary: Prometheus cannot reach the site's reverse proxy
+              runbook: docs/guides/operate/runbook.md#proxydown
+  - name: ProxyDown is silent
+    interval: 1m
+    input_series:
+      - series: up{job="proxy",instance="site"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ProxyDown
+        exp_alerts: []
+  - name: CertificateExpiring fires
+    interval: 1m
+    input_series:
+      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site"}
+        values: 777600+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: CertificateExpiring
+        exp_alerts:
+          - exp_labels: { severity: critical, job: proxy, instance: site }
+            exp_annotations:
+              summary: The site's TLS certificate is missing or expires within ten days
+              runbook: docs/guides/operate/runbook.md#certificateexpiring
+  - name: CertificateExpiring is silent
+    interval: 1m
+    input_series:
+      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site"}
+        values: 2592000+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: CertificateExpiring
+        exp_alerts: []
   - name: ServiceRestarts fires
     interval: 1m
     input_series:

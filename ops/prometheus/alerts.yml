@@ -382,6 +382,24 @@ groups:
         annotations:
           summary: "The site's {{ $labels.service }} service keeps restarting"
           runbook: docs/guides/operate/runbook.md#servicerestarts
+      - alert: ProxyDown
+        expr: >-
+          up{job="proxy"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus cannot reach the site's reverse proxy"
+          runbook: docs/guides/operate/runbook.md#proxydown
+      - alert: CertificateExpiring
+        expr: >-
+          proxy_certificate_expiry_timestamp_seconds - time() < 10 * 86400
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The site's TLS certificate is missing or expires within ten days"
+          runbook: docs/guides/operate/runbook.md#certificateexpiring
       - alert: SponsorBudgetLow
         expr: >-
           relayer_sponsor_budget_left_ratio < 0.1

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -9,6 +9,8 @@ import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { configError } from "../../runtime/config/settings";
 
+/** Name of HAProxy's copy of the certificate. The runtime API cannot name a path that has spaces. */
+const CERTIFICATE = "site.pem";
 const POLL_MS = 25;
 const START_MS = 60_000;
 const RESPONSE_MS = 5_000;
@@ -67,6 +69,7 @@ export class Haproxy {
    */
   static async start(settings: HaproxySettings, say: (text: string) => void = () => undefined): Promise<Haproxy> {
     const directory = mkdtempSync(join(tmpdir(), "haproxy-"));
+    if (settings.certificate !== undefined) copyFileSync(settings.certificate, join(directory, CERTIFICATE));
     // Debian installs HAProxy in a directory that is not on an ordinary user's path.
     const env = { PATH: `${process.env.PATH}:/usr/sbin`, ...variablesOf(settings, directory) };
     const child = spawn("haproxy", ["-db", "-f", settings.configFile], { env, stdio: ["ignore", "ignore", "pipe"] });
@@ -86,13 +89,14 @@ export class Haproxy {
     return text(socket);
   }
 
-  /** Serves new connections with the certificate and key in `pem` instead of those from `path`. None is closed. */
-  async replaceCertificate(path: string, pem: string): Promise<void> {
+  /** Serves new connections with the certificate and key in `pem`. Open connections are not affected. */
+  async replaceCertificate(pem: string): Promise<void> {
+    const path = join(this.directory, CERTIFICATE);
     // An empty line ends the command's payload.
     const staged = await this.command(`set ssl cert ${path} <<\n${pem.trim().replace(/\s*\n/g, "\n")}\n`);
     const committed = await this.command(`commit ssl cert ${path}`);
     if (!committed.includes("Success!"))
-      throw configError([`proxy: HAProxy rejected the certificate ${path}. ${staged.trim()} ${committed.trim()}`]);
+      throw configError([`proxy: HAProxy rejected the new certificate. ${staged.trim()} ${committed.trim()}`]);
   }
 
   /** Returns the metrics of HAProxy's built-in exporter, in Prometheus text format. */
@@ -115,7 +119,8 @@ function variablesOf(settings: HaproxySettings, directory: string): NodeJS.Proce
   const { bind, certificate, origin, filesOrigin, tokenSecret, web, standby, sequencer, http } = settings;
   return {
     // A frontend needs a listener, so it gets one that nothing connects to.
-    ...{ BIND: bind ?? join(directory, "unused.sock"), CERTIFICATE: certificate, RUN_DIRECTORY: directory },
+    ...{ BIND: bind ?? join(directory, "unused.sock"), RUN_DIRECTORY: directory },
+    CERTIFICATE: certificate && join(directory, CERTIFICATE),
     ...{ SITE_HOST: new URL(origin).host, FILES_HOST: filesOrigin && new URL(filesOrigin).host },
     ...{ TOKEN_SECRET: tokenSecret, WEB: web, WEB_STANDBY: standby, SEQUENCER: sequencer },
     ...{ BIND_HTTP: http?.bind, ACME: http?.acme },

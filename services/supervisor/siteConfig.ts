@@ -20,6 +20,7 @@ import { identitySettings, type IdentityConfig } from "../identity/identityConfi
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
+import { proxySettings } from "../proxy/proxyConfig";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -79,6 +80,7 @@ export const siteSchema = z.strictObject({
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
   web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
+  proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
     [httpUrl, ownSequencer],

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { pipeline, type Readable } from "node:stream";
 import { createGzip } from "node:zlib";
-import httpProxy from "@fastify/http-proxy";
+import httpProxy, { type FastifyHttpProxyOptions } from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -84,12 +84,10 @@ export async function forward(
     }
     if (status <= LAST_STATUS) fail(reply, "returned a response that is not allowed");
   };
-  await app.register(httpProxy, {
+  await proxyBytes(app, {
     ...{ upstream, prefix, rewritePrefix: prefix },
     httpMethods: ["GET", "HEAD", "POST", "OPTIONS"],
     undici: { connections: CONNECTIONS },
-    // Buffer the body: slow senders would occupy all upstream connections.
-    proxyPayloads: false,
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
     replyOptions: {
@@ -103,6 +101,26 @@ export async function forward(
       onResponse: (_request, reply, given) => response(reply as FastifyReply, given as unknown as UpstreamResponse),
       onError: (reply) => fail(reply as FastifyReply, "is unavailable"),
     },
+  });
+}
+
+/**
+ * Registers a proxy that passes request bodies on as bytes. Parsing them would cost this process time before the
+ * upstream server can apply its limits. They are buffered, because slow senders would occupy all upstream connections.
+ */
+async function proxyBytes(app: FastifyInstance, options: FastifyHttpProxyOptions): Promise<void> {
+  await app.register(async (scope) => {
+    scope.removeAllContentTypeParsers();
+    scope.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
+    await scope.register(httpProxy, {
+      ...options,
+      proxyPayloads: false,
+      // Without an explicit content type, the library would encode the bytes as JSON.
+      handler({ body, headers }, reply, destination, given) {
+        const contentType = headers["content-type"] ?? "application/octet-stream";
+        return reply.from(destination, body === undefined ? given : { ...given, body, contentType });
+      },
+    });
   });
 }
 

@@ -7,6 +7,7 @@ import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/apps/polls/polls";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
+import { boundJsonBodies } from "../../runtime/http/boundedJson";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { acceptTokens } from "../../runtime/http/client";
 import { tokensFrom } from "../../runtime/http/tokens";
@@ -84,6 +85,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
   serveMetrics(app);
   limitRequestTimes(app);
+  boundJsonBodies(app);
 
   app.setNotFoundHandler(async (request, reply) => {
     if (request.method === "GET" && request.headers.accept?.includes("text/html") === true) {

@@ -36,7 +36,7 @@ describe("The documents", () => {
   it("are cited in comments, messages and configuration only by paths and anchors that exist", async () => {
     const broken: string[] = [];
     const sources = (await projectFiles()).filter((path) =>
-      /\.(tsx?|sol|ya?ml|json|service|example)$|(Docker|Caddy)file$/.test(path),
+      /\.(tsx?|sol|ya?ml|json|service|example|cfg)$|Dockerfile$/.test(path),
     );
     for (const source of sources.filter((path) => !/^(docs|test\/(docs|tools)|tools\/(docs|reference))\//.test(path))) {
       const text = await readFile(source, "utf8");

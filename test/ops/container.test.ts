@@ -10,13 +10,15 @@ const OPERATORS_OWN = [
   "./relayer-api.yaml",
   "./site.yaml",
   "./keys",
+  "./keys/token-secret",
   "./data",
+  "./data/site/proxy",
   "./deploy/deployments",
 ];
 /** Each file with its document, and the ports that are open to others by the name of their service. */
 const FILES = [
   { file: "compose.yaml", guide: "docs/guides/operate/run-validator.md", open: /^relayer\S* .*:7400$/ },
-  { file: "compose.site.yaml", guide: "docs/guides/operate/host-site.md", open: /^network (80:80|443:443)$/ },
+  { file: "compose.site.yaml", guide: "docs/guides/operate/host-site.md", open: /^$/ },
 ];
 
 interface Service {
@@ -26,7 +28,9 @@ interface Service {
   readonly environment?: Readonly<Record<string, string>>;
   readonly stop_grace_period?: string;
   readonly read_only?: boolean;
-  readonly build?: string;
+  readonly build?: unknown;
+  readonly network_mode?: string;
+  readonly command?: readonly string[];
 }
 
 async function compose(
@@ -71,6 +75,15 @@ describe("Dockerfile", () => {
     expect(text).to.match(/^USER node$/m);
     const [, major = ""] = /^ARG NODE_IMAGE=node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
     expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"`);
+  });
+});
+
+describe("The containers of a site", () => {
+  it("use the host's network, so that the proxy sees visitors' addresses, and keep monitoring on loopback", async () => {
+    const { services } = await compose("compose.site.yaml");
+    for (const [name, service] of Object.entries(services)) expect(service.network_mode, name).to.equal("host");
+    expect(services.prometheus?.command).to.include("--web.listen-address=127.0.0.1:9090");
+    expect(services.grafana?.environment).to.include({ GF_SERVER_HTTP_ADDR: "127.0.0.1" });
   });
 });
 

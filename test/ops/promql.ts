@@ -1,5 +1,6 @@
 import { Registry } from "prom-client";
 import { Metrics } from "../../runtime/metrics/metrics";
+import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
 
 /** Metrics that Prometheus itself creates. */
@@ -11,7 +12,7 @@ const ALWAYS = ["instance", "job", "service", "le"];
 export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const metrics = new Metrics();
   metrics.watchProcess();
-  const registry = Registry.merge([metrics.registry, new SiteMetrics().registry]);
+  const registry = Registry.merge([metrics.registry, new SiteMetrics().registry, new ProxyMetrics().registry]);
   const served = new Map<string, ReadonlySet<string>>();
   for (const { name, type } of await registry.getMetricsAsJSON()) {
     const { labelNames } = registry.getSingleMetric(name) as unknown as { readonly labelNames: string[] };

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Registry } from "prom-client";
 import { parse } from "yaml";
 import { Metrics } from "../../runtime/metrics/metrics";
+import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 
@@ -46,6 +47,9 @@ export function monitoringPages(root: string): Pages {
     metricList(new Metrics().registry),
     "## Site supervisor",
     metricList(new SiteMetrics().registry),
+    "## Reverse proxy",
+    "The reverse proxy serves this metric on its own port, together with those of HAProxy's built-in exporter.",
+    metricList(new ProxyMetrics().registry),
   ]);
   const alerts = pageOf([
     "# Alerts",

@@ -6,6 +6,7 @@ import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
 import type { Browser } from "playwright-core";
 import { parse, stringify } from "yaml";
 import { freePort } from "../../../devnet/nodes/nodes";
+import { selfSignedCertificate } from "../../../devnet/site/haproxy";
 import { until } from "../../../devnet/site/passTime";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import type { SiteReport } from "../../../services/supervisor/supervise";
@@ -22,10 +23,10 @@ const MAX_COMMANDS = 20;
 /** Only ends the wait for a site that never starts: its processes may share a core with all other tests. */
 const START_MS = 600_000;
 /** Commands that keep running, and those that ask. */
-const STAYS = / run( --config \S+)?$/;
+const STAYS = / (run|proxy)( --config \S+)?$/;
 const ASKS = /hardhat (deploy|fund|validator:register|qcp:rotate)|site -- run/;
-/** Nothing listens beyond this machine, and its trusted certificates stay as they are. */
-const CADDY_OPTIONS = "default_bind 127.0.0.1\nskip_install_trust\nauto_https disable_redirects";
+/** The requests of a first visit that the proxy's limits allow for. `proxy.test.ts` sends thirty such visits at once. */
+const FIRST_VISIT = 80;
 
 /** More ports than a site takes. */
 const SITE_PORTS = 16;
@@ -43,7 +44,8 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
   const folder = temporaryFolder("launch-");
   const wallet = new Wallet(id("launch"));
   const terminals = new Map<string, Terminal>();
-  const variables: Record<string, string | number> = { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder, CADDY_OPTIONS };
+  const variables: Record<string, string | number> = { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
+  let proxy: object;
   let [first, second, provider, browser] = [] as unknown as [number, number, JsonRpcProvider, Browser];
   let postgres: LocalPostgres | undefined;
   let people: [Person, Person];
@@ -93,9 +95,13 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
     first = await freePorts(21_000);
     second = await freePorts(first + SITE_PORTS);
+    const [port, { certificate, ca }] = [await freePort(), selfSignedCertificate(folder)];
+    // Nothing listens beyond this machine, and no certificate authority is asked.
+    const sites = [second, first].map((each) => `127.0.0.1:${each}`);
+    proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate, sites };
     Object.assign(variables, {
       ...{ BSC_TESTNET_RPC: rpc, KEYSTORE: "wallet.json", KEYSTORE_PASSWORD_FILE: "password" },
-      ...{ DOMAIN: `play.localhost:${await freePort()}`, SITES: `127.0.0.1:${second} 127.0.0.1:${first}` },
+      ...{ DOMAIN: `localhost:${port}`, FILES_DOMAIN: `127.0.0.1:${port}`, NODE_EXTRA_CA_CERTS: ca },
     });
     browser = await startBrowser(["--ignore-certificate-errors"]);
   });
@@ -140,12 +146,14 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     for (const line of commands) {
       const command = line + (ASKS.test(line) ? " --yes" : line.includes("site -- init") ? ` --port ${first}` : "");
       if (line.includes("site -- status")) await ready(first);
+      if (line.includes("site -- proxy")) edit("site.yaml", (text) => stringify({ ...(parse(text) as object), proxy }));
       const all = line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }];
       if (STAYS.test(line)) for (const more of all) terminals.set(`${line} ${more.OP}`, terminal(command, more));
       else if (line.includes("validator:register")) await Promise.all(all.map((more) => run(command, more)));
       else for (const more of all) await run(command, more);
     }
     expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
+    expect(await (await fetch(`http://127.0.0.1:${first + 9}/metrics`)).text()).to.contain("haproxy_frontend_status");
   });
 
   it("let two strangers get an account over TLS, play liar's dice to its end, and cash out", async () => {
@@ -153,8 +161,14 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
     const [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) page.setDefaultTimeout(SLOW.timeout);
-    // Caddy was started before the site was ready, and says that it is down until it has asked again.
-    await until("the site behind Caddy", async () => (await ada.goto("/"))?.ok() === true, START_MS);
+    // The proxy was started before the site was ready, and says that it is down until it has asked again.
+    await until("the site behind the proxy", async () => (await ada.goto("/"))?.ok() === true, START_MS);
+    const visitor = await browser.newPage({ ignoreHTTPSErrors: true });
+    let requests = 0;
+    await visitor.on("request", () => requests++).goto(origin, { waitUntil: "networkidle", ...SLOW });
+    await visitor.close();
+    console.log(`      requests of a first visit: ${requests}`);
+    expect(requests).to.be.at.most(FIRST_VISIT);
     await meet(ada, bob, "liars-dice");
     await playDice([ada, bob]);
     await ada.getByText(/^You wagered/).waitFor();
@@ -183,7 +197,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
       terminals.set("second", started);
       return started;
     };
-    // The second site is Caddy's first choice, and its sponsor is the one that sends.
+    // The second site is the proxy's first choice, and its sponsor is the one that sends.
     let doomed = startSecond();
     await doomed.says('"kind":"sending"');
     terminals.set("first", terminal("npm run site -- run"));

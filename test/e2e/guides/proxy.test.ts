@@ -10,7 +10,7 @@ import { createSigner } from "fast-jwt";
 import type { FastifyInstance } from "fastify";
 import { WebSocket, WebSocketServer } from "ws";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { HAPROXY_CONFIG, selfSignedCertificate, startHaproxy } from "../../../devnet/site/haproxy";
+import { selfSignedCertificate, startHaproxy } from "../../../devnet/site/haproxy";
 import type { LocalProxy, LocalProxyOptions } from "../../../devnet/site/haproxy";
 import { until } from "../../../devnet/site/passTime";
 import { PAGE_PATHS_FILE } from "../../../protocol/api/siteNetwork";
@@ -18,6 +18,7 @@ import { TOKEN_COOKIE, TOKEN_PARAMETER } from "../../../protocol/api/tokens";
 import { Tokens } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
+import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
 import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -309,7 +310,12 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     const seat = bearer("seat:1/0");
     expect(await statusesOf([sized(12_000), sized(2_000, seat)])).to.deep.equal([200, 200]);
     const refused = [
-      ...[sized(12_001), sized(2_001, seat), sendHttp2(session, post, "x"), sendHttp2(session, { ...post, ...seat }, "x")],
+      ...[
+        sized(12_001),
+        sized(2_001, seat),
+        sendHttp2(session, post, "x"),
+        sendHttp2(session, { ...post, ...seat }, "x"),
+      ],
       sendHttp2(session, { ...post, ":method": "GET" }, "x"),
     ];
     expect(await statusesOf(refused)).to.deep.equal(times(5, () => 413));
@@ -321,7 +327,9 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     const head = `POST /rollup/hold HTTP/1.1\r\nhost: ${new URL(proxy.origin).host}\r\ncontent-length: 12000\r\n`;
     // Large headers leave too little of the proxy's buffer for the whole body.
     for (const padding of [1, 8_000])
-      times(20, (at) => open(`127.0.1.${at + 1}`).write(`${head}a: ${"a".repeat(padding)}\r\n\r\n${"x".repeat(11_000)}`));
+      times(20, (at) =>
+        open(`127.0.1.${at + 1}`).write(`${head}a: ${"a".repeat(padding)}\r\n\r\n${"x".repeat(11_000)}`),
+      );
     await until("all requests", async () => (await keysOf("requests_by_client")).length === 20);
     expect((await get("/rollup")).status).to.equal(200);
     expect(sequencer.held).to.have.length(0);

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { get, type RequestListener } from "node:http";
+import { text } from "node:stream/consumers";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { createLog } from "../../../runtime/log/log";
@@ -36,6 +37,18 @@ describe("A forwarded answer", () => {
     const own = [...fetched.headers].filter(([name]) => !/^(date|connection|keep-alive|transfer-encoding)$/.test(name));
     return { status: fetched.status, headers: Object.fromEntries(own), body: await fetched.text() };
   }
+
+  it("answers a request whose body was passed on byte for byte, with its length", async () => {
+    listener = (request, reply) =>
+      void text(request).then((body) =>
+        reply.writeHead(200, JSON_TYPE).end(JSON.stringify([body, request.headers["content-length"]])),
+      );
+    for (const type of ["application/json", "text/plain", "application/octet-stream"])
+      for (const body of ['{ "a": 1.0 }', "[".repeat(100_000)]) {
+        const fetched = await fetch(`${origin}/api/a`, { method: "POST", body, headers: { "content-type": type } });
+        expect(await fetched.json(), type).to.deep.equal([body, `${body.length}`]);
+      }
+  });
 
   it("has no header of its server's choice, and is sandboxed [WEB-1]", async () => {
     const hostile = {

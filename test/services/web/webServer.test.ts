@@ -102,6 +102,27 @@ describe("The server of the pages", () => {
     }
   });
 
+  it("refuses JSON with too many values before it parses it, but takes large strings and full batches", async () => {
+    const post = (url: string, payload: string) =>
+      web.inject({ method: "POST", url, payload, headers: { "content-type": "application/json" } });
+    for (const url of ["/rpc", "/rpc/5611", "/nowhere"])
+      for (const payload of [
+        "[".repeat(9_000) + "]".repeat(9_000),
+        `[${"{},".repeat(900)}{}]`,
+        `[${"0,".repeat(9_000)}0]`,
+      ])
+        expect((await post(url, payload)).statusCode, url).to.equal(413);
+    const call = (id: number, data: string) => ({
+      jsonrpc: "2.0",
+      id,
+      method: "eth_call",
+      params: [{ data }, "latest"],
+    });
+    const batch = Array.from({ length: 50 }, (_, id) => call(id, "0x"));
+    for (const body of [batch, call(0, `0x${"0".repeat(20_000)}`)])
+      expect((await post("/rpc", JSON.stringify(body))).statusCode).not.to.equal(413);
+  });
+
   it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
     const { headers } = await web.inject({ url: "/rollup" });
     expect(headers["content-security-policy"]).to.match(/^sandbox;/);
@@ -122,7 +143,7 @@ describe("The server of the pages", () => {
       "172.32.0.9",
     ]);
     await behind.close();
-    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "caddy"])
+    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "haproxy"])
       expect(trustedProxies.safeParse([range]).success, range).to.equal(false);
   });
 
