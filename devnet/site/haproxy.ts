@@ -26,8 +26,8 @@ export interface LocalProxy {
 }
 
 /**
- * Runs the shipped reverse proxy with its default limits on loopback, and resolves when it accepts connections. A client
- * can appear at another address by connecting from anywhere in 127.0.0.0/8.
+ * Runs the shipped reverse proxy with its default limits on loopback, and resolves when it accepts connections.
+ * A client can appear at another address by connecting from anywhere in 127.0.0.0/8.
  */
 export async function startHaproxy({ port, ...options }: LocalProxyOptions): Promise<LocalProxy> {
   const bind = `127.0.0.1:${port}`;

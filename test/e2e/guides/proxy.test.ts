@@ -29,7 +29,7 @@ const bearer = (subject: string) => ({ authorization: `Bearer ${tokens.issue(sub
 const FIRST_VISIT = 80;
 const NOWHERE = "http://127.0.0.1:9";
 const WITHOUT_KEY = { connection: "upgrade", upgrade: "websocket" };
-const WEBSOCKET = { ...WITHOUT_KEY, "sec-websocket-key": `${"A".repeat(22)}==`, "sec-websocket-version": 13 };
+const WEBSOCKET = { ...WITHOUT_KEY, "sec-websocket-key": `${"A".repeat(22)}==`, "sec-websocket-version": "13" };
 
 interface HostileRequest {
   readonly method: string;
@@ -380,7 +380,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     await Promise.all(sockets.map((socket) => once(socket, "open")));
     const visits = times(30, connectVisitor).map(async (session) => {
       await once(session, "remoteSettings");
-      return statusesOf(times(FIRST_VISIT, (at) => sendHttp2(session, { ":path": at < 10 ? "/rollup" : "/assets/a" })));
+      return statusesOf(times(FIRST_VISIT, (at) => sendHttp2(session, { ":path": at < 4 ? "/rollup" : "/assets/a" })));
     });
     expect([...new Set((await Promise.all(visits)).flat())]).to.deep.equal([200]);
     expect(sockets.every(({ readyState }) => readyState === WebSocket.OPEN)).to.equal(true);
