@@ -26,7 +26,7 @@ const START_MS = 600_000;
 const STAYS = / (run|proxy)( --config \S+)?$/;
 const ASKS = /hardhat (deploy|fund|validator:register|qcp:rotate)|site -- run/;
 /** The requests of a first visit that the proxy's limits allow for. `proxy.test.ts` sends thirty such visits. */
-const FIRST_VISIT = 80;
+const FIRST_VISIT = 40;
 
 /** More ports than a site takes. */
 const SITE_PORTS = 16;

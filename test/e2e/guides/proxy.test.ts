@@ -26,7 +26,7 @@ const SECRET = "5".repeat(64);
 const tokens = new Tokens(SECRET);
 const bearer = (subject: string) => ({ authorization: `Bearer ${tokens.issue(subject, 600)}` });
 /** An upper bound for the requests with which a first visit loads the web app. */
-const FIRST_VISIT = 80;
+const FIRST_VISIT = 40;
 const NOWHERE = "http://127.0.0.1:9";
 const WITHOUT_KEY = { connection: "upgrade", upgrade: "websocket" };
 const WEBSOCKET = { ...WITHOUT_KEY, "sec-websocket-key": `${"A".repeat(22)}==`, "sec-websocket-version": "13" };
