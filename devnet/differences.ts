@@ -27,11 +27,12 @@ export const LOCAL = {
   stake: 0.1,
   /** All local visitors share one IP address, so the per-IP limits are raised here and in the next three sections. */
   sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, maxFastWithdrawal: 1_000, ipPercent: 100 },
-  web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
-  nostr: { connectionsPerIp: 250 },
+  /** Bots, scripts and tests often have no token, so they all count as one client here and in the next sections. */
+  web: { callsPerSecond: 1_000, totalCallsPerSecond: 10_000 },
+  nostr: { connectionsPerClient: 250 },
   /**
-   * Published games are listed without the operator's approval. The rate limit is raised because all visitors share one
-   * IP address.
+   * Published games are listed without the operator's approval. The rate limit is raised because visitors without a
+   * token count as one client.
    */
   files: { listsAll: true, requestsPerSecond: 1_000 },
   /** Layer 2 history is retained for a century, because the local clock can be moved forward by years. */

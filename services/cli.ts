@@ -47,8 +47,9 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   const warnings: string[] = [];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
-  const { doctorFindings } = await import("./supervisor/siteFindings");
+  const { doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
   const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
+  warnings.push(...sharedEndpointWarnings(site));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 

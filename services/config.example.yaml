@@ -24,8 +24,8 @@ chains:
     deployment: deploy/deployments/bscTestnet.json
     rpcUrls: [https://rpc.one.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
-    # RPC endpoint for calls from the web app. A separate endpoint prevents visitors from using up the RPC plan that the
-    # sequencer depends on. Defaults to the first entry of `rpcUrls`.
+    # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
+    # up the RPC plan that the sequencer depends on. Without it, `rpcUrls` are used, and `doctor` warns.
     # e.g. visitorRpcUrl: https://rpc.two.example
     # The chain's name, the symbol of its native token and a public RPC URL, which are passed to users' wallets. BSC and
     # its testnet do not need them.
@@ -78,11 +78,12 @@ web:
   proxies: [127.0.0.1]
   # Directory of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
   # e.g. appDirectory: dist/web
-  # Maximum number of RPC calls per second from one IP address. Bursts can be 20 times as large.
+  # Maximum number of calls to /rpc per second from one client. Bursts can be 60 times as large. All clients at one IP
+  # address can make six times as many calls.
   # callsPerSecond: 20
-  # Maximum number of RPC calls per second that are forwarded to the endpoints, for all visitors together. Half of them
-  # are reserved for visitors who use at most a tenth of their own limit.
-  # totalCallsPerSecond: 100
+  # Maximum number of RPC calls per second that all services together make for visitors. Each service has a fixed share,
+  # of which one IP address gets at most a quarter. See docs/specification/services/web.md#the-visitors-rpc-budget.
+  # totalCallsPerSecond: 200
   # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
   # e.g. airdrops: rounds
   # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
@@ -108,7 +109,8 @@ sequencer:
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:
   # e.g. port: 7483
-  # Maximum number of requests per second from one IP address. Bursts can be ten times as large.
+  # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP address
+  # can send six times as many requests.
   requestsPerSecond: 20
   # Set this to false to only serve requests from a database that another site's indexer fills.
   # follow: true
@@ -170,8 +172,8 @@ files:
   # peers: []
   # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
   # denylist: []
-  # Maximum number of requests per second from one IP address. Every 100 kB transferred counts as one more request.
-  # Bursts can be 60 times as large.
+  # Maximum number of requests per second from one client. Every 100 kB transferred counts as one more request. Bursts
+  # can be 60 times as large. All clients at one IP address can send eight times as many requests.
   # requestsPerSecond: 50
   # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
   # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
@@ -185,9 +187,10 @@ nostr:
   # e.g. port: 7486
   # Maximum number of visitors in the 3D world.
   visitors: 250
-  # Maximum number of connections, including those for chat, in total and from one IP address.
+  # Maximum number of connections, including those for chat, in total and from one client. All clients at one IP address
+  # can have eight times as many connections as one client.
   # connections: 2000
-  # connectionsPerIp: 8
+  # connectionsPerClient: 32
   # Maximum total size of the stored messages, in megabytes. Any excess is deleted from the IP networks that have stored
   # the most.
   # messageMegabytes: 2000

@@ -1,5 +1,6 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainEndpoint } from "../../runtime/config/endpointRules";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
@@ -49,6 +50,8 @@ export interface SequencerConfig {
   readonly mode: DataRoute;
   /** The address of the `COSStaking` contract. If undefined, staking COS grants no transaction quota. */
   readonly staking: string | undefined;
+  /** How a site's sequencer reads stakes, which anyone can make it do. If undefined, it uses its own endpoints. */
+  readonly visitorRpc?: VisitorRpcConfig;
   readonly batch: {
     readonly transactions: number;
     /** The maximum size of a batch, in bytes. If undefined, it is the largest size that layer 1 accepts. */

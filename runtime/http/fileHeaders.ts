@@ -21,5 +21,5 @@ export const FILE_SERVER_HEADERS = {
   "cache-control": "no-store",
   "access-control-allow-origin": "*",
   "access-control-allow-methods": "GET, PUT",
-  "access-control-allow-headers": "content-type, range",
+  "access-control-allow-headers": "authorization, content-type, range",
 } as const;

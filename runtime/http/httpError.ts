@@ -45,11 +45,25 @@ export interface ErrorLog {
   error(fields: { readonly error: unknown }, message: string): void;
 }
 
+/** Maximum nesting of a JSON request body. Serializing or validating thousands of levels would overflow the stack. */
+const MAX_DEPTH = 32;
+
+/** Returns true if arrays and plain objects are nested more than `levels` deep. Buffers and streams are not searched. */
+function isDeeperThan(value: unknown, levels: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return false;
+  return levels === 0 || Object.values(value).some((each) => isDeeperThan(each, levels - 1));
+}
+
 /**
  * Registers the error handler for all routes. An `HttpError` is sent as it is, and a malformed request gets a
- * `BAD_REQUEST` error. Any other error is logged and results in a 500 response.
+ * `BAD_REQUEST` error, as does a deeply nested JSON body. Any other error is logged and results in a 500 response.
  */
 export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void {
+  app.addHook("preValidation", ({ body }, _reply, done) => {
+    if (!isDeeperThan(body, MAX_DEPTH)) return done();
+    done(new HttpError(400, "BAD_REQUEST", `The JSON body is nested more than ${MAX_DEPTH} levels deep.`));
+  });
   app.setErrorHandler((error, _request, reply) => {
     if (error instanceof HttpError) return sendHttpError(reply, error);
     const status = (error as { readonly statusCode?: number }).statusCode;

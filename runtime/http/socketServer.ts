@@ -3,7 +3,8 @@ import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
 import { identifyClient, type Client } from "./client";
-import { ClientCounter, type ClientCapacity } from "./clientLimits";
+import type { ClientCapacity } from "./clientLimits";
+import { FairCounter } from "./fairShare";
 
 /** Default maximum number of connections, in total and for each client and IP address. */
 const MAX_CONNECTIONS = 2_000;
@@ -95,7 +96,7 @@ export class SocketServer {
   private readonly upgrades: WebSocketServer;
   private readonly connections = new Map<number, Connection>();
   private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
-  private readonly open: ClientCounter;
+  private readonly open: FairCounter;
   private count = 0;
 
   constructor(
@@ -103,7 +104,10 @@ export class SocketServer {
     private readonly settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
-    this.open = new ClientCounter(settings.capacity ?? CAPACITY);
+    this.open = new FairCounter({
+      ...(settings.capacity ?? CAPACITY),
+      total: settings.maxConnections ?? MAX_CONNECTIONS,
+    });
     this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.maxBytes, autoPong: false });
     onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) =>
       this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, client, request)),
@@ -141,8 +145,7 @@ export class SocketServer {
   private add(socket: WebSocket, client: Client, request: IncomingMessage): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
-    const { maxConnections = MAX_CONNECTIONS } = this.settings;
-    const release = this.open.total < maxConnections ? this.open.acquire(client) : undefined;
+    const release = this.open.acquire(client, () => socket.terminate());
     if (release === undefined) return socket.close(TOO_MANY, "too many");
     const id = this.count++;
     const connection: Connection = { socket, client, alive: true, untaken: [], taken: Promise.resolve() };

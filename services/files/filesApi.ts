@@ -6,7 +6,7 @@ import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileAvailability, type NamedBy } from "../../protocol/api/fileServerApi";
 import { CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { EDGE } from "../../protocol/apps/world/scene";
-import { clientIp } from "../../runtime/http/clientIp";
+import { clientOf } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
@@ -61,7 +61,6 @@ const IDLE_TIMEOUT_MS = 120_000;
 
 type Named = { readonly Params: { readonly cid: string }; readonly Querystring: { readonly format?: string } };
 
-const clientOf = ({ ip }: FastifyRequest): string => clientIp(ip);
 const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
 
 /** Builds the HTTP API of a file server. See docs/specification/services/files.md#http-api. */
@@ -101,7 +100,8 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
       { cid, size },
       Object.keys(given).length === 0 ? undefined : (given as NamedBy),
     );
-    await allowance.uploading(clientOf(request), size, async () => accept(await bodyOf(request.raw, size)));
+    const upload = async (): Promise<void> => accept(await bodyOf(request.raw, size));
+    await allowance.uploading(clientOf(request), size, upload, () => request.raw.destroy());
     return { stored: cid };
   });
   addDownloads(app, fileServer);

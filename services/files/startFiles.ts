@@ -1,7 +1,10 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import type { FastifyInstance } from "fastify";
+import { VisitorRpc, type VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { configError } from "../../runtime/config/settings";
+import { clientOf, type Client } from "../../runtime/http/client";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -18,7 +21,8 @@ import { createSeeder } from "./torrent/seeder";
 export interface FilesSources {
   /** Origin of the indexer's API. Undefined if the network has no world, so that only the files of games are served. */
   readonly indexer: string | undefined;
-  readonly endpoint: Endpoint;
+  readonly visitorRpc: VisitorRpcConfig;
+  readonly addressOf: Endpoint["addressOf"];
   /** Adds further routes before the server listens. */
   readonly extend?: (app: FastifyInstance) => Promise<void>;
 }
@@ -26,9 +30,13 @@ export interface FilesSources {
 /** Starts a file server. Throws CONFIG_INVALID if a port is already in use. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
   const indexer = sources.indexer === undefined ? WITHOUT_WORLD : indexerAt(sources.indexer, config.owner);
-  const chain = chainAt(sources.endpoint, log);
+  // The caches between a route and the chain know nothing of clients, so a request's client is kept in its async context.
+  const [rpc, clients] = [VisitorRpc.of("files", sources.visitorRpc, clock), new AsyncLocalStorage<Client>()];
+  const request: Endpoint["request"] = (...call) => rpc.request(clients.getStore(), ...call);
+  const chain = chainAt({ request, addressOf: sources.addressOf }, log);
   const fileServer = await FileServer.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
   const app = buildFiles(fileServer);
+  app.addHook("preHandler", (asked, _reply, done) => clients.run(clientOf(asked), done));
   await sources.extend?.(app);
   const address = await listen(app, config, "files.port");
   const seeder = await startSeeder(fileServer).catch(async (error: unknown): Promise<never> => {

@@ -1,19 +1,16 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { IDENTITY_PATH, PROVIDERS } from "../../protocol/api/identity";
-import { clientIp } from "../../runtime/http/clientIp";
+import { clientOf } from "../../runtime/http/client";
+import { ClientRateLimit } from "../../runtime/http/clientLimits";
 import { parseRequest, rateLimited } from "../../runtime/http/httpError";
-import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import type { Logins } from "./logins";
 import type { OpenIdProvider } from "./openIdProvider";
 import type { Upstreams } from "./upstreams";
 
-/**
- * Rate limits per IP address, as requests per second and burst size. `requests` applies to all requests, and `writes`
- * to those that store data or contact an identity provider.
- */
-const RATES = { requests: [10, 200], writes: [1 / 30, 120] } as const;
+/** Rate limit on the requests that store data or contact an identity provider. */
+const WRITES = { perSecond: 1 / 30, burst: 120, clientsPerAddress: 8 } as const;
 const LIMITS = { bodyLimit: 8_192 } as const;
 const DISCOVERY = "/.well-known/openid-configuration";
 
@@ -53,39 +50,42 @@ export interface RouteDeps {
  */
 export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   const { upstreams, beforeWrite, clock } = deps;
-  const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];
-  const count = (limit: RateLimit, { ip }: FastifyRequest): void => {
-    if (!limit.allows(clientIp(ip))) throw rateLimited();
+  const writes = new ClientRateLimit(WRITES, clock);
+  const count = (request: FastifyRequest): void => {
+    if (!writes.allows(clientOf(request))) throw rateLimited();
   };
-  const countWrite = (request: FastifyRequest): Promise<void> => (count(writes, request), beforeWrite());
+  const countWrite = (request: FastifyRequest): Promise<void> => (count(request), beforeWrite());
   // An attacker can send a new Host header with every request, so a new issuer counts as a write.
-  const issuerOf = (request: FastifyRequest) => deps.issuerOf(request, () => count(writes, request));
+  const issuerOf = (request: FastifyRequest) => deps.issuerOf(request, () => count(request));
   const post = <Body extends z.ZodType>(
     name: string,
     schema: Body,
     work: (body: z.output<Body>, logins: Logins, request: FastifyRequest) => Promise<object>,
   ): void =>
-    void app.post(`${IDENTITY_PATH}/${name}`, LIMITS, async (request) => {
-      count(requests, request);
-      return work(parseRequest(schema, request.body), (await issuerOf(request)).logins, request);
-    });
+    void app.post(`${IDENTITY_PATH}/${name}`, LIMITS, async (request) =>
+      work(parseRequest(schema, request.body), (await issuerOf(request)).logins, request),
+    );
 
-  post("challenge", z.object({ query: query.optional() }), (body, logins, { ip }) => logins.greet(ip, body.query));
+  post("challenge", z.object({ query: query.optional() }), (body, logins, request) =>
+    logins.greet(clientOf(request), body.query),
+  );
   post("provider", z.object({ provider }), async (body, _logins, request) => {
-    count(writes, request);
+    count(request);
     return upstreams.begin(body.provider);
   });
   post("login", loginBody, async (body, logins, request) => {
     await countWrite(request);
-    const { ip } = request;
+    const client = clientOf(request);
     const redirect =
-      "proof" in body ? logins.byKey(ip, body.query, body.proof) : logins.byProvider(ip, body.query, body.bound);
+      "proof" in body
+        ? logins.byKey(client, body.query, body.proof)
+        : logins.byProvider(client, body.query, body.bound);
     return { redirect: await redirect };
   });
   post("account", accountBody, async (body, logins, request) => {
     // Only linking counts as a write, so others on the same IP address cannot block a logout or an unlink.
     if (body.bind !== undefined) await countWrite(request);
-    return logins.account(request.ip, body.proof, body);
+    return logins.account(clientOf(request), body.proof, body);
   });
 
   app.addContentTypeParser("application/x-www-form-urlencoded", { parseAs: "string" }, (_request, body, done) =>
@@ -101,11 +101,10 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   for (const [method, path] of standard) {
     const url = IDENTITY_PATH + path;
     app[method === "GET" ? "get" : "post"](url, LIMITS, async (request, reply) => {
-      count(requests, request);
       const { "content-type": type, authorization } = request.headers;
       const given = await (
         await issuerOf(request)
-      ).provider.call(request.ip, {
+      ).provider.call(clientOf(request), {
         ...{ method, url: path === DISCOVERY ? path : url },
         headers: { ...(type && { "content-type": type }), ...(authorization && { authorization }) },
         ...(typeof request.body === "string" && { payload: request.body }),

@@ -12,7 +12,8 @@ import {
   type ProviderResponse,
   type ProviderName,
 } from "../../protocol/api/identity";
-import { clientIp, subscriberOf } from "../../runtime/http/clientIp";
+import type { Client } from "../../runtime/http/client";
+import { subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { OpenIdProvider } from "./openIdProvider";
@@ -52,7 +53,7 @@ interface Binding {
 
 /**
  * Manages the logins, linked provider accounts (bindings) and audit logs of one origin. In all methods, `visitor` is
- * the IP address of the request.
+ * the sender of the request.
  */
 export class Logins {
   constructor(private readonly deps: LoginDeps) {}
@@ -61,7 +62,7 @@ export class Logins {
    * Creates a challenge for the player to sign. If a game's authorization request is given, it is validated too.
    * Nothing is stored.
    */
-  async greet(visitor: string, query?: string): Promise<Greeting> {
+  async greet(visitor: Client, query?: string): Promise<Greeting> {
     const rejection = query === undefined ? undefined : await this.deps.provider.authorize(visitor, query);
     const issuedAt = this.seconds();
     const nonce = this.nonceOf(randomBytes(HALF_NONCE / 2).toString("hex"), issuedAt);
@@ -73,7 +74,7 @@ export class Logins {
    * @returns The URL that redirects the player back to the game.
    * @throws `BAD_PROOF` if the signature is invalid, expired or already used.
    */
-  async byKey(visitor: string, query: string, proof: Proof): Promise<string> {
+  async byKey(visitor: Client, query: string, proof: Proof): Promise<string> {
     const address = this.signerOf(proof, query);
     if (!(await this.deps.records.put("UsedNonce", proof.nonce, {}, { seconds: 2 * PROOF_SECONDS, isNew: true })))
       throw badProof();
@@ -86,7 +87,7 @@ export class Logins {
    * @throws `KEY_NEEDED` if the game requires a login with the account's key.
    * @throws `NOT_BOUND` if the provider account is not linked.
    */
-  async byProvider(visitor: string, query: string, response: ProviderResponse): Promise<string> {
+  async byProvider(visitor: Client, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
     if (demandsKey(query))
       throw new HttpError(400, "KEY_NEEDED", "This game requires you to sign in with the account's key.");
@@ -106,7 +107,7 @@ export class Logins {
    * signature can be reused until it expires.
    * @throws `BAD_PROOF` if the signature is invalid or expired.
    */
-  async account(visitor: string, proof: Proof, { end, bind, unbind }: AccountChange): Promise<AccountLogins> {
+  async account(visitor: Client, proof: Proof, { end, bind, unbind }: AccountChange): Promise<AccountLogins> {
     const [owner, { records }] = [this.signerOf(proof), this.deps];
     const grants = () => records.find<{ readonly clientId: string; readonly iat: number }>("Grant", "owner", owner);
     const bindings = () => records.find<Binding>("Binding", "owner", owner);
@@ -133,7 +134,7 @@ export class Logins {
     };
   }
 
-  private async logIn(visitor: string, query: string, accountId: string, provider?: ProviderName): Promise<string> {
+  private async logIn(visitor: Client, query: string, accountId: string, provider?: ProviderName): Promise<string> {
     const acr = provider === undefined ? ACR.key : ACR.bound;
     const redirect = await this.deps.provider.authorize(visitor, query, { accountId, acr });
     if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login failed. Try again.");
@@ -142,9 +143,9 @@ export class Logins {
     return redirect;
   }
 
-  private async note(visitor: string, owner: string, entry: Omit<LogEntry, "at">): Promise<void> {
+  private async note(visitor: Client, owner: string, entry: Omit<LogEntry, "at">): Promise<void> {
     const { records } = this.deps;
-    const writer = this.mac(`writer ${subscriberOf(clientIp(visitor))}`).slice(0, 8);
+    const writer = this.mac(`writer ${subscriberOf(visitor.address)}`).slice(0, 8);
     await records.put("Log", randomUUID(), { at: this.seconds(), ...entry }, { seconds: LOG_SECONDS, owner, writer });
     for (const { id } of (await records.find("Log", "owner", owner)).slice(MAX_ENTRIES))
       await records.remove("Log", "id", id);

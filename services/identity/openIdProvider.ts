@@ -2,6 +2,7 @@ import fastify, { type InjectOptions, type LightMyRequestResponse } from "fastif
 import { LRUCache } from "lru-cache";
 import type { Adapter, AdapterPayload, Configuration } from "oidc-provider";
 import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
+import { anonymousClient, type Client } from "../../runtime/http/client";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Records, Secrets } from "./records";
@@ -13,6 +14,8 @@ const CODE_SECONDS = 60;
  * never see it.
  */
 const INTERACTION = "/interaction/";
+/** The header of in-process requests that carries the visitor, as JSON, through the library to its adapters. */
+const VISITOR = "x-visitor";
 
 type Library = typeof import("oidc-provider");
 
@@ -20,22 +23,20 @@ export interface ProviderDeps {
   readonly records: Records;
   readonly secrets: Secrets;
   readonly log: Log;
-  /**
-   * Returns the redirect URIs in a game's manifest. The manifest is requested on behalf of the visitor's IP address.
-   */
-  readonly redirectsOf: (game: number, visitor: string) => Promise<readonly string[]>;
+  /** Returns the redirect URIs in a game's manifest, which is requested on the visitor's behalf. */
+  readonly redirectsOf: (game: number, visitor: Client) => Promise<readonly string[]>;
 }
 
 export interface OpenIdProvider {
   /** Passes a visitor's request to `oidc-provider` in-process. */
-  call(visitor: string, request: InjectOptions): Promise<LightMyRequestResponse>;
+  call(visitor: Client, request: InjectOptions): Promise<LightMyRequestResponse>;
   /**
    * Processes a game's authorization request, and returns the game's redirect URL with an authorization code or an
    * error. Without `login`, it only validates the request, and returns undefined if the request is valid.
    * @throws `REQUEST_REJECTED` if the request fails and there is no trusted redirect URI to report the error to.
    */
   authorize(
-    visitor: string,
+    visitor: Client,
     query: string,
     login?: { readonly accountId: string; readonly acr: string },
   ): Promise<string | undefined>;
@@ -55,7 +56,7 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
   const { host, protocol } = new URL(origin);
   const own = { host, "x-forwarded-proto": protocol.slice(0, -1), accept: "application/json" };
   const call: OpenIdProvider["call"] = (visitor, request) =>
-    inner.inject({ ...request, headers: { ...request.headers, ...own, "x-forwarded-for": visitor } });
+    inner.inject({ ...request, headers: { ...request.headers, ...own, [VISITOR]: JSON.stringify(visitor) } });
 
   const authorize: OpenIdProvider["authorize"] = async (visitor, query, login) => {
     const asked = new URLSearchParams(query);
@@ -133,7 +134,8 @@ function adapters({ Provider, errors }: Library, { records, redirectsOf }: Provi
     },
     Client: {
       async find(id) {
-        const visitor = Provider.ctx?.get("x-forwarded-for") ?? "";
+        const given = Provider.ctx?.get(VISITOR);
+        const visitor = given ? (JSON.parse(given) as Client) : anonymousClient("");
         const redirects = /^[1-9]\d{0,8}$/.test(id) ? await redirectsOf(Number(id), visitor) : [];
         if (redirects.length === 0) return undefined;
         return { client_id: id, redirect_uris: [...redirects], token_endpoint_auth_method: "none" };

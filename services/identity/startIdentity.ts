@@ -1,7 +1,8 @@
 import type { FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { HostedGame } from "../../protocol/api/hostedGames";
-import { fetchFor } from "../../runtime/http/clientIp";
+import type { Client } from "../../runtime/http/client";
+import { fetchFor } from "../../runtime/http/fetchFor";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError } from "../../runtime/http/httpError";
@@ -86,7 +87,7 @@ function originOf({ host, protocol }: FastifyRequest): string {
 
 const redirectsAt =
   (origin: string) =>
-  (game: number, visitor: string): Promise<readonly string[]> =>
+  (game: number, visitor: Client): Promise<readonly string[]> =>
     ask<HostedGame>({ origin, fetcher: fetchFor(visitor) }, `/games/${game}`).then(
       ({ manifest }) => manifest.redirects ?? [],
       (error: ServerError) => (error.code === "UNKNOWN" ? [] : Promise.reject(error)),

@@ -21,10 +21,7 @@ export class ChainSource {
   readonly reader: EndpointQuorum;
   /** Contracts that the reader polls for new logs. Tokens are added as they are discovered. */
   watched: readonly string[];
-  /**
-   * A separate endpoint pool for unverified requests, so that failures caused by untrusted API clients cannot pause the
-   * quorum's endpoints.
-   */
+  /** A separate endpoint pool for unverified requests, so that their failures cannot pause the quorum's endpoints. */
   private readonly pool: EndpointPool;
 
   constructor(

@@ -18,11 +18,13 @@ export const indexerSettings = z.strictObject({
 /**
  * Builds the indexer's configuration for one chain.
  * @param more Addresses of lockboxes to index in addition to those in the deployment file.
+ * @param visitorRpcUrl The RPC endpoint for the calls that requests cause. Defaults to the chain's own endpoints.
  */
 export function indexerChainOf(
   chain: ChainConfig & { readonly deploymentFile: Deployed },
   position: number,
   more: readonly string[] = [],
+  visitorRpcUrl?: string,
 ) {
   const { name, endpoints, quorum, finality, logRange, requestTimeoutMs, finalWithinSeconds, votes } = chain;
   const { chainId, contracts, external, lockboxes } = chain.deploymentFile;
@@ -31,6 +33,7 @@ export function indexerChainOf(
     ...{ name, position, chainId, contracts, endpoints, quorum, finality, logRange, requestTimeoutMs },
     finalWithinSeconds,
     external,
+    visitorUrls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
     /** Number of blocks between validator set changes. Undefined on a chain without BSC-style finality votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
@@ -46,6 +49,8 @@ export interface IndexerConfig
   readonly proxies: readonly string[];
   /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
   readonly tokenSecretFile?: string | undefined;
+  /** The site's limit on the RPC calls that visitors cause, of which the indexer gets a share. */
+  readonly totalCallsPerSecond: number;
   readonly chains: readonly IndexerChainConfig[];
   readonly store: StoreLocation;
   /** Folder for layer 2's re-executed state. */

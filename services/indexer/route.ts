@@ -4,7 +4,7 @@ import type { AnyAbi } from "../../protocol/contractAbi";
 import type { LedgerCrypto } from "../../protocol/layer2/crypto";
 import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
-import type { ChainSource } from "./chainSource";
+import type { VisitorChain } from "./api/visitorChains";
 import type { IndexerConfig } from "./indexerConfig";
 import type { IndexerStore } from "./indexerStore";
 
@@ -12,9 +12,9 @@ import type { IndexerStore } from "./indexerStore";
 export interface Indexer {
   readonly config: IndexerConfig;
   readonly store: IndexerStore;
-  readonly chains: readonly ChainSource[];
+  readonly chains: readonly VisitorChain[];
   /** The chain with the validator registry and the rollup. */
-  readonly home: ChainSource | undefined;
+  readonly home: VisitorChain | undefined;
   readonly clock: Clock;
   readonly crypto: LedgerCrypto;
   /** The ABIs of all contracts that the indexer knows. */
@@ -100,7 +100,7 @@ export function known<Value>(value: Value | undefined, what: string): Value {
   return value;
 }
 
-export const chainOf = ({ chains }: Indexer, chainId: number): ChainSource =>
+export const chainOf = ({ chains }: Indexer, chainId: number): VisitorChain =>
   known(
     chains.find(({ config }) => config.chainId === chainId),
     `chain ${chainId}`,

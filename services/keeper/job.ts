@@ -1,6 +1,7 @@
 import { formatEther } from "ethers";
 import type { FastifyInstance } from "fastify";
 import type { Store } from "../../relayer/store/store";
+import type { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
@@ -10,6 +11,8 @@ export interface KeeperDeps {
   /** Sends a GET request to the indexer and returns the parsed response. `path` is relative to `/api`. */
   readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
+  /** Makes the RPC calls that a request can cause without paying the keeper. */
+  readonly visitors: Pick<VisitorRpc, "request">;
   readonly txManager: TxManager & GasMarket;
   readonly store: Store;
   readonly clock: Clock;

@@ -1,10 +1,12 @@
 import type { ChainConfig } from "../../relayer/config/config";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 
 export interface KeeperConfig extends Listening {
   /** The home chain. */
   readonly chain: ChainConfig;
+  readonly visitorRpc: VisitorRpcConfig;
   /** The home chain's contracts, by name. The keeper runs the job of each application that has its contract here. */
   readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
   readonly sender: KeySource;

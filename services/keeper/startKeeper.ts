@@ -4,6 +4,7 @@ import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
+import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
@@ -87,5 +88,6 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     return JSON.parse(text) as Result;
   };
   const access = new ChainAccess(chain);
-  return { ask, request: access.request.bind(access), txManager, store, clock, log };
+  const visitors = VisitorRpc.of("keeper", config.visitorRpc, clock);
+  return { ask, request: access.request.bind(access), visitors, txManager, store, clock, log };
 }

@@ -1,6 +1,8 @@
 import type { Views } from "../../protocol/contractAbi";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
+import { VisitorRpc, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
+import type { Clock } from "../../runtime/ports";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { NostrConfig } from "./nostrConfig";
 
@@ -9,21 +11,31 @@ const MAX_RESPONSE_BYTES = 524_288;
 /** Maximum number of pages of items that are read for one owner on layer 2. */
 const MAX_PAGES = 8;
 
-/** Reads item ownership and metadata. Both functions reject if a server that they depend on is unavailable. */
+/**
+ * Reads item ownership and metadata. Both functions reject if a server that they depend on is unavailable, or if
+ * `caller` has caused too many RPC calls.
+ */
 export interface Holdings {
   /** Returns true if the account owns an item with exactly this ID, on layer 1 or layer 2. */
-  holds(account: string, item: bigint): Promise<boolean>;
-  uriOf(item: bigint): Promise<string>;
+  holds(account: string, item: bigint, caller: Caller): Promise<boolean>;
+  uriOf(item: bigint, caller: Caller): Promise<string>;
 }
 
-export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequencer">): Holdings {
+export function holdingsAt(
+  config: Pick<NostrConfig, "assets" | "visitorRpc" | "sequencer">,
+  clock: Pick<Clock, "monotonic">,
+): Holdings {
   const sequencer = new SequencerApi(config.sequencer, read);
-  const view: Views<GameAssetsAbi> = async (name, ...args) => {
-    const call = { to: config.assets, data: GAME_ASSETS.encodeFunctionData(name, args) };
-    const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_call", params: [call, "latest"] });
-    const { result } = JSON.parse(await (await read(config.rpcUrl, { body })).text()) as { result: string };
-    return GAME_ASSETS.decodeReturned(name, result);
-  };
+  const rpc = VisitorRpc.of("nostr", config.visitorRpc, clock);
+  const viewFor =
+    (caller: Caller): Views<GameAssetsAbi> =>
+    async (name, ...args) => {
+      const data = GAME_ASSETS.encodeFunctionData(name, args);
+      return GAME_ASSETS.decodeReturned(
+        name,
+        await rpc.call(caller, config.assets, data, AbortSignal.timeout(TIMEOUT_MS)),
+      );
+    };
   const onLayer2 = async (owner: string, item: bigint): Promise<boolean> => {
     // Page through the accounts round-robin, so that one with many items cannot use up the page limit.
     const pages = (await sequencer.accountsOf(owner)).map(({ index }) => ({ index, after: 0 }));
@@ -36,15 +48,15 @@ export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequ
     return false;
   };
   return {
-    async holds(given, item) {
+    async holds(given, item, caller) {
       const account = given.toLowerCase();
-      const balance = await view("balanceOf", account, item).catch(() => undefined);
+      const balance = await viewFor(caller)("balanceOf", account, item).catch(() => undefined);
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
       // Omit the cause, because it may quote the RPC URL, which may contain an API key.
       if (balance === undefined) throw new Error("Could not read the balance from layer 1.");
       return false;
     },
-    uriOf: (item) => view("uri", item),
+    uriOf: (item, caller) => viewFor(caller)("uri", item),
   };
 }
 

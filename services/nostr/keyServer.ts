@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
 import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/nostr/nostr";
+import { callerNamed, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
 import { configError } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -37,8 +38,12 @@ export class KeyServer {
     this.warnings = new RateLimit(0.1, 1, deps.clock);
   }
 
-  /** Connects to a Nostr relay and responds to its visitors' key requests until the returned link is closed. */
-  join(origin: string, connect: LinkHandlers["connect"]): RelayLink {
+  /**
+   * Connects to a Nostr relay and responds to its visitors' key requests until the returned link is closed.
+   * @param callerOf Returns the client behind a visitor's key. Only the relay knows it, so by default all visitors of a
+   *   relay count as one client.
+   */
+  join(origin: string, connect: LinkHandlers["connect"], callerOf?: (key: string) => Caller): RelayLink {
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
       onState: (isUp) =>
@@ -48,14 +53,15 @@ export class KeyServer {
         this.responded.set(id, true);
         const question = parseJson(questionSchema, text);
         if (question === undefined) return;
-        const response = JSON.stringify(await this.respond(pubkey, question));
+        const caller = callerOf?.(pubkey) ?? callerNamed(origin);
+        const response = JSON.stringify(await this.respond(pubkey, question, caller));
         await link.publish(link.seal(KINDS.response, pubkey, response, ["e", id]));
       },
     });
     return link;
   }
 
-  private async respond(visitor: string, { header, item, voucher }: Question): Promise<KeyResponse> {
+  private async respond(visitor: string, { header, item, voucher }: Question, caller: Caller): Promise<KeyResponse> {
     const { chainId, assets } = this.realm;
     const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
     if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };
@@ -63,7 +69,7 @@ export class KeyServer {
     const lock = openHeader(header, this.secret);
     if (lock === undefined || `${lock.item}` !== item) return { error: "BAD_LOCK" };
     const claim = `${voucher.account.toLowerCase()} ${lock.item}`;
-    const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item);
+    const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item, caller);
     if (!this.holders.has(claim)) this.holders.set(claim, holds);
     const isHeld = await holds.catch((error: unknown) => {
       if (this.warnings.allows("")) this.deps.log.warn({ error }, "failed to check ticket");

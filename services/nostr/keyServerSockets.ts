@@ -1,5 +1,6 @@
 import { EventEmitter } from "node:events";
 import { WebSocket } from "ws";
+import { anonymousClient } from "../../runtime/http/client";
 import { MAX_RELAY_FRAME_BYTES } from "../../sdk/nostr/relayLink";
 import type { SocketLike } from "../../sdk/transport/webSocketTransport";
 import { hostNameOf, type NostrRelay } from "./relay";
@@ -13,7 +14,12 @@ const PING_MS = 30_000;
 export function ownSocket(relay: NostrRelay, url: string): SocketLike {
   const events = new EventEmitter();
   const send = (data: string) => void setImmediate(() => events.emit("message", { data }));
-  const connection = relay.accept({ source: "own", names: [hostNameOf(url)], send, drop: () => events.emit("close") });
+  const connection = relay.accept({
+    source: anonymousClient("own"),
+    names: [hostNameOf(url)],
+    send,
+    drop: () => events.emit("close"),
+  });
   return {
     readyState: WebSocket.OPEN,
     send: (text) => void connection.receive(text),

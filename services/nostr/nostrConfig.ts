@@ -1,6 +1,7 @@
 import * as z from "zod";
 import type { ChatRealm } from "../../protocol/nostr/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 const count = z.int("expected a whole number").min(1).max(1_000);
@@ -9,7 +10,7 @@ const count = z.int("expected a whole number").min(1).max(1_000);
 export const nostrSettings = z.strictObject({
   connections: z.int("expected a whole number").min(1).max(10_000).default(2_000),
   visitors: count.default(250),
-  connectionsPerIp: count.default(8),
+  connectionsPerClient: count.default(32),
   messageMegabytes: z.int("expected a whole number").min(1).default(2_000),
   names: z
     .array(z.string().regex(/^[a-z0-9.-]+$/, "expected a host name in lower case, such as play.example"))
@@ -23,18 +24,18 @@ export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   readonly keyFile: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
-  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  /** The file with the secret that signs the site's tokens. Without it, every client is anonymous, and may chat. */
   readonly tokenSecretFile?: string | undefined;
   readonly chainId: number;
   /** Address of `GameAssets`. */
   readonly assets: string;
-  /** URL of an RPC endpoint of layer 1, such as a site's `/rpc`. */
-  readonly rpcUrl: string;
+  /** How layer 1 is read. The endpoint can also be a site's `/rpc`. */
+  readonly visitorRpc: VisitorRpcConfig;
   /** Base URL of the server that provides the `/rollup` API, which is either a sequencer or a site. */
   readonly sequencer: string;
 }
 
 /** Configuration of a Nostr relay that also stores events, as a site's relay does. */
-export interface StorageConfig extends ChatRealm, Pick<NostrConfig, "connectionsPerIp" | "messageMegabytes"> {
+export interface StorageConfig extends ChatRealm, Pick<NostrConfig, "messageMegabytes"> {
   readonly store: StoreLocation;
 }

@@ -37,16 +37,12 @@ export class Presence {
   /** Earliest time of the next tick. */
   private tickAt = 0;
 
-  constructor(private readonly maxFigures = 2 ** INDEX_BITS) {}
-
-  /** Updates an avatar's pose. Returns false if the avatar is new and the world is full. */
-  move(figure: Figure, pose: Pose): boolean {
-    if (this.figures.size >= this.maxFigures && !this.figures.has(figure.key)) return false;
+  /** Updates an avatar's pose. The caller must not add more than 4,096 avatars, which is what a rank can hold. */
+  move(figure: Figure, pose: Pose): void {
     [figure.x, , figure.z] = pose;
     figure.pose = `[${figure.number},[${pose.map((part) => Math.round(100 * part) / 100).join()}]]`;
     this.figures.set(figure.key, figure);
     this.schedule();
-    return true;
   }
 
   show(figure: Figure, card: Card | null): void {

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { matchFilters, type Filter } from "nostr-tools/filter";
+import type { Filter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
 import { CHAT_LIMITS } from "../../protocol/nostr/chat";
@@ -14,12 +14,23 @@ import {
   tagOf,
 } from "../../protocol/nostr/nostr";
 import type { NostrEvent } from "../../protocol/nostr/nostr";
+import type { Client as Source } from "../../runtime/http/client";
+import { ClientRateLimit } from "../../runtime/http/clientLimits";
+import { FairCounter } from "../../runtime/http/fairShare";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import { STORED_KINDS, type EventStorage, type Reader } from "./storage/eventStorage";
+import { FILTER_LIMITS, areSmall, matcherOf } from "./filters";
+import type { NostrConfig } from "./nostrConfig";
 import { Figure, Presence } from "./presence";
 
 export const MAX_SUBSCRIPTIONS = 4;
+/** The ceiling on an IP address's connections, as a multiple of one client's limit. */
+export const CLIENTS_PER_ADDRESS = 8;
+/** Maximum number of connections with the same key. An event for a key is compared with the filters of them all. */
+const CONNECTIONS_PER_KEY = 32;
+/** The kinds that need no client token. A self-hosted key server has none, and a visitor may only want to look around. */
+const KEY_SERVER_KINDS: readonly number[] = [KINDS.question, KINDS.response];
 /** Time within which a connection must authenticate (NIP-42). Otherwise it is dropped. */
 const AUTH_MS = 10_000;
 /**
@@ -45,11 +56,18 @@ const frameSchema = z.union([
   z.tuple([z.literal("CLOSE"), name]),
   z.tuple([z.literal("FRIENDS"), z.array(hex32).check(z.maxLength(CHAT_LIMITS.entries))]),
 ]);
+/** A subscription with any filters, which tells an unsupported filter from a frame that is not a subscription. */
+const anySubscription = z.tuple([z.literal("REQ"), name], z.unknown());
+
+export interface RelaySettings extends Pick<NostrConfig, "connectionsPerClient" | "visitors"> {
+  /** If true, publishing chat needs a client token. */
+  readonly requiresToken: boolean;
+}
 
 /** The client at the other end of a connection. */
 export interface Peer {
-  /** The client's IP address, in the form that rate limits use as their key. */
-  readonly source: string;
+  /** The keys of the client's limits. */
+  readonly source: Source;
   /**
    * Host names under which the client may have reached this relay. Its authentication event must specify one of them.
    */
@@ -71,6 +89,8 @@ interface Client extends Peer {
   /** The client's avatar. Undefined until the client has authenticated. */
   figure?: Figure;
   reader?: Reader;
+  /** Frees the client's place in the world. Undefined until its first pose. */
+  leaveWorld?: (() => void) | undefined;
   /** Set when the connection is dropped, so that frames that were already read are ignored when they arrive. */
   isDropped?: true;
 }
@@ -80,26 +100,35 @@ interface Client extends Peer {
  * the world. It stores events only if `storage` is provided.
  */
 export class NostrRelay {
-  private readonly presence: Presence;
-  private readonly storage: EventStorage | undefined;
+  private readonly presence = new Presence();
+  private readonly places: FairCounter;
   private readonly clientsOf = new Map<string, Set<Client>>();
-  private readonly limits: Readonly<Record<"frames" | "events" | "pairs" | "proofs", RateLimit>>;
+  private readonly limits: Readonly<
+    Record<"frames" | "events", RateLimit> & Record<"pairs" | "proofs", ClientRateLimit>
+  >;
   private count = 0;
 
   constructor(
-    connectionsPerIp: number,
+    private readonly settings: RelaySettings,
     clock: Pick<Clock, "monotonic">,
-    { visitors, storage }: { readonly visitors?: number; readonly storage?: EventStorage | undefined } = {},
+    private readonly storage?: EventStorage,
   ) {
-    [this.presence, this.storage] = [new Presence(visitors), storage];
+    const { visitors, connectionsPerClient: connections } = settings;
+    this.places = new FairCounter({ total: visitors, perAddress: visitors, perClient: connections });
     this.limits = {
       frames: new RateLimit(40, 400, clock),
       // This allows a burst of five chat lines to everyone in sight, and then one line every two seconds.
       events: new RateLimit(12, 120, clock),
-      // Limit per IP address and recipient. New keys are free, so only the relay can protect a recipient.
-      pairs: new RateLimit(connectionsPerIp, 8 * connectionsPerIp, clock),
-      proofs: new RateLimit(connectionsPerIp / 8, 4 * connectionsPerIp, clock),
+      // Limit per client and recipient. New keys are free, so only the relay can protect a recipient.
+      pairs: new ClientRateLimit({ perSecond: 2, burst: 64, clientsPerAddress: 4 }, clock),
+      proofs: new ClientRateLimit({ perSecond: connections / 32, burst: 2 * connections, clientsPerAddress: 4 }, clock),
     };
+  }
+
+  /** Returns the client that is connected with a key, if there is one. */
+  sourceOf(key: string): Source | undefined {
+    const [first] = this.clientsOf.get(key) ?? [];
+    return first?.source;
   }
 
   /** Accepts a new connection. Returns the functions to call when a frame arrives and when the connection closes. */
@@ -115,6 +144,7 @@ export class NostrRelay {
         if (client.figure === undefined) return;
         const { key } = client.figure;
         this.storage?.leave(client.reader as Reader);
+        client.leaveWorld?.();
         this.presence.leave(client.figure);
         this.clientsOf.get(key)?.delete(client);
         if (this.clientsOf.get(key)?.size === 0) this.clientsOf.delete(key);
@@ -129,8 +159,10 @@ export class NostrRelay {
     const mayBeLong = isStored || frame?.[0] === "REQ" || frame?.[0] === "FRIENDS";
     if (!mayBeLong && Buffer.byteLength(text) > MAX_FRAME_BYTES) return drop(client);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
-    if (frame === undefined) return tell(client, "NOTICE", "invalid: not a NIP-01, NIP-42 or presence message");
+    if (frame === undefined) return rejectFrame(client, text);
     const [{ storage }, { reader }] = [this, client];
+    if (frame[0] === "EVENT" && reader && this.lacksToken(client, frame[1]))
+      return tell(client, "OK", frame[1].id, false, NO_TOKEN);
     if (isStored && storage && reader)
       return storage
         .write(reader, frame[1])
@@ -142,7 +174,10 @@ export class NostrRelay {
     if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], storage);
     if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
     if (client.figure === undefined) return tell(client, "NOTICE", UNPROVED);
-    if (frame[0] === "POSE") return void (this.presence.move(client.figure, frame[1]) || drop(client));
+    if (frame[0] === "POSE") {
+      client.leaveWorld ??= this.places.acquire(client.source, () => drop(client));
+      return client.leaveWorld === undefined ? drop(client) : this.presence.move(client.figure, frame[1]);
+    }
     if (frame[0] === "FRIENDS") {
       this.limits.frames.charge(`${client.number}`, 9);
       return storage?.watch(reader as Reader, frame[1]);
@@ -150,6 +185,10 @@ export class NostrRelay {
     // A new card is charged extra, because every viewer has to verify its signature.
     this.limits.frames.charge(`${client.number}`, 19);
     this.presence.show(client.figure, frame[1]);
+  }
+
+  private lacksToken({ source }: Client, { kind }: NostrEvent): boolean {
+    return this.settings.requiresToken && source.token === undefined && !KEY_SERVER_KINDS.includes(kind);
   }
 
   /**
@@ -166,8 +205,9 @@ export class NostrRelay {
         "invalid: the event is addressed to another relay. The operator lists this relay's host names in " +
         "nostr.names"
       );
-    if (!this.limits.proofs.allows(client.source))
-      return "rate-limited: too many connections from your IP address, try again later";
+    if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many new connections, try again later";
+    if ((this.clientsOf.get(event.pubkey)?.size ?? 0) >= CONNECTIONS_PER_KEY)
+      return "rate-limited: too many connections with this key, close one first";
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
@@ -196,11 +236,13 @@ export class NostrRelay {
       return "invalid: the event must have exactly one recipient in a p tag";
     const [recipients, { events, pairs }] = [this.clientsOf.get(to), this.limits];
     if (recipients === undefined) return UNHEARD;
-    if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(`${client.source} ${to}`)))
+    const pair = { id: `${client.source.id} ${to}`, address: `${client.source.address} ${to}` };
+    if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(pair)))
       return "rate-limited: too many events, try again later";
+    const matches = matcherOf(event);
     let isHeard = false;
     for (const recipient of recipients) {
-      const matching = [...recipient.subscriptions].filter(([, filters]) => matchFilters(filters, event));
+      const matching = [...recipient.subscriptions].filter(([, filters]) => filters.some(matches));
       for (const [subscription] of matching) tell(recipient, "EVENT", subscription, event);
       if (matching.length > 0 && !isReply) owe(recipient, event.pubkey);
       isHeard ||= matching.length > 0;
@@ -210,6 +252,7 @@ export class NostrRelay {
 }
 
 const UNPROVED = "auth-required: authenticate first (NIP-42)";
+const NO_TOKEN = "restricted: publishing needs a client token, get one from /tokens/challenge and connect with ?token=";
 const UNHEARD = "mute: the recipient is not listening on this relay";
 
 const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON.stringify(frame));
@@ -222,6 +265,18 @@ function drop(client: Client): void {
   client.drop();
 }
 
+/** Responds to a frame that the relay cannot use. A client waits for `EOSE` or `CLOSED` after every subscription. */
+function rejectFrame(client: Client, text: string): void {
+  const [, subscription] = parseJson(anySubscription, text) ?? [];
+  if (subscription === undefined) return tell(client, "NOTICE", "invalid: not a NIP-01, NIP-42 or presence message");
+  close(client, subscription, "unsupported: this relay accepts only the filter fields of NIP-01");
+}
+
+function close(client: Client, subscription: string, reason: string): void {
+  client.subscriptions.delete(subscription);
+  tell(client, "CLOSED", subscription, reason);
+}
+
 function subscribe(
   client: Client,
   subscription: string,
@@ -231,12 +286,15 @@ function subscribe(
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
   if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions, close one first");
+  if (!areSmall(filters)) {
+    const { filters: most, values } = FILTER_LIMITS;
+    return close(client, subscription, `restricted: a subscription has at most ${most} filters and ${values} values`);
+  }
   client.subscriptions.set(subscription, filters);
   if (storage === undefined) return tell(client, "EOSE", subscription);
   return storage.read(client.reader, subscription, filters).then((rejection) => {
     if (rejection === undefined) return tell(client, "EOSE", subscription);
-    client.subscriptions.delete(subscription);
-    tell(client, "CLOSED", subscription, rejection);
+    close(client, subscription, rejection);
   });
 }
 

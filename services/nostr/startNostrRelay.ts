@@ -10,10 +10,11 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { accountsAt, holdingsAt, type Holdings } from "./holdings";
+import { FILTER_LIMITS } from "./filters";
 import { ownSocket, remoteSocket } from "./keyServerSockets";
 import { KeyServer, loadKeyServerKey } from "./keyServer";
 import type { EventStorage } from "./storage/eventStorage";
-import { MAX_SUBSCRIPTIONS, NostrRelay, hostNameOf } from "./relay";
+import { CLIENTS_PER_ADDRESS, MAX_SUBSCRIPTIONS, NostrRelay, hostNameOf } from "./relay";
 import type { StorageConfig, NostrConfig } from "./nostrConfig";
 import { addWearables } from "./wearables";
 
@@ -61,26 +62,38 @@ export function addNostrRelay(
   log: Log,
   {
     clock = systemClock,
-    holdings = holdingsAt(config),
+    holdings = holdingsAt(config, clock),
     storage,
   }: { clock?: Clock; holdings?: Holdings; storage?: EventStorage } = {},
 ): string {
   const keyServer = new KeyServer(loadKeyServerKey(config.keyFile), config, { holdings, clock, log });
-  const relay = new NostrRelay(config.connectionsPerIp, clock, { visitors: config.visitors, storage });
+  const relay = new NostrRelay({ ...config, requiresToken: config.tokenSecretFile !== undefined }, clock, storage);
   const maxBytes = storage === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
   const sockets = serveSockets(app, relay, config, maxBytes);
-  const own = keyServer.join("http://localhost", (url) => ownSocket(relay, url));
+  const own = keyServer.join(
+    "http://localhost",
+    (url) => ownSocket(relay, url),
+    (key) => relay.sourceOf(key),
+  );
   const parts = [sockets, own, ...config.joins.map((origin) => keyServer.join(origin, remoteSocket))];
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {
     ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(storage ? [17, 51, 59] : [])] },
-    limitation: { max_message_length: maxBytes, max_subscriptions: MAX_SUBSCRIPTIONS, auth_required: true },
+    limitation: {
+      ...{ max_message_length: maxBytes, max_subscriptions: MAX_SUBSCRIPTIONS, max_filters: FILTER_LIMITS.filters },
+      ...{ auth_required: true, restricted_writes: true },
+    },
     ...{ chainId: config.chainId, assets: config.assets },
   };
-  const open = Object.fromEntries(["origin", "headers", "methods"].map((it) => [`access-control-allow-${it}`, "*"]));
+  const open = {
+    ...{ "access-control-allow-origin": "*", "access-control-allow-methods": "*" },
+    "access-control-allow-headers": "*, authorization",
+  };
+  for (const path of [NOSTR_PATH, `${NOSTR_PATH}/*`])
+    app.options(path, async (_request, reply) => reply.headers(open).status(204).send());
   app.get(NOSTR_PATH, async (_request, reply) => reply.headers(open).type("application/nostr+json").send(information));
-  addWearables(app, holdings, config.connectionsPerIp, clock);
+  addWearables(app, holdings, clock);
   return own.key;
 }
 
@@ -90,11 +103,14 @@ function serveSockets(app: FastifyInstance, relay: NostrRelay, config: NostrConf
     ...{ path: NOSTR_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
     ...{
       maxConnections: config.connections,
-      capacity: { perClient: config.connectionsPerIp, perAddress: config.connectionsPerIp },
+      capacity: {
+        perClient: config.connectionsPerClient,
+        perAddress: CLIENTS_PER_ADDRESS * config.connectionsPerClient,
+      },
     },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
-    opened(client, { address: source }, { headers }) {
+    opened(client, source, { headers }) {
       const names = config.names.length > 0 ? config.names : [hostNameOf(`http://${headers.host}`)];
       const send = (text: string): void => sockets.send([client], text);
       connections.set(client, relay.accept({ source, names, send, drop: () => sockets.drop(client) }));

@@ -2,9 +2,9 @@ import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
-import { clientIp } from "../../runtime/http/clientIp";
+import { clientOf, type Client } from "../../runtime/http/client";
+import { FairRate } from "../../runtime/http/fairShare";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
-import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import type { Holdings } from "./holdings";
 
@@ -13,6 +13,8 @@ const CACHE_OPTIONS = { max: 5_000, ttl: 60_000 } as const;
  * Time for which a negative or failed lookup is cached. It is short because the account may be about to buy the item.
  */
 const REJECTION_CACHE_MS = 3_000;
+/** Limit on uncached lookups for all clients together, as a rate per second and a burst in seconds. */
+const LOOKUPS = [5, 60] as const;
 const MAX_URI_LENGTH = 512;
 
 const params = z.strictObject({
@@ -24,12 +26,11 @@ const params = z.strictObject({
  * Registers `GET /nostr/wearables/:account/:item`. It responds with `{ uri }`, the item's metadata URI, which is null
  * unless the account owns the item.
  */
-export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: number, clock: Clock): void {
+export function addWearables(app: FastifyInstance, holdings: Holdings, clock: Clock): void {
   const uris = new LRUCache<string, Promise<string | null>>(CACHE_OPTIONS);
-  const ipLimit = new RateLimit(perIp / 8, 6 * perIp, clock);
-  const total = new RateLimit(10, 300, clock);
-  const lookUp = async (account: string, item: bigint): Promise<string | null> => {
-    const uri = (await holdings.holds(account, item)) ? await holdings.uriOf(item) : null;
+  const lookups = new FairRate(...LOOKUPS, clock);
+  const lookUp = async (account: string, item: bigint, client: Client): Promise<string | null> => {
+    const uri = (await holdings.holds(account, item, client)) ? await holdings.uriOf(item, client) : null;
     return uri !== null && uri.length <= MAX_URI_LENGTH ? uri : null;
   };
   app.get(`${NOSTR_PATH}/wearables/:account/:item`, async (request, reply) => {
@@ -37,9 +38,9 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: nu
     const { account, item } = parseRequest(params, request.params);
     const claim = `${account.toLowerCase()} ${item}`;
     const known = uris.get(claim);
-    if (known === undefined && !(ipLimit.allows(clientIp(request.ip)) && total.allows("")))
+    if (known === undefined && !lookups.allows(clientOf(request)))
       throw new HttpError(429, "RATE_LIMITED", "Too many requests for new wearables. Try again later.");
-    const asked = known ?? lookUp(account, BigInt(item));
+    const asked = known ?? lookUp(account, BigInt(item), clientOf(request));
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch(() => undefined);
     if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });

@@ -73,12 +73,11 @@ export class Exits {
    */
   async request(index: number, client: string, signal: AbortSignal): Promise<void> {
     const { db, budget, account } = this.deps;
-    const { exit, isFinal, block } = await readForRequest(
+    const { exit, isFinal } = await readForRequest(
       this.deps,
       (node) => ({
         exit: exitAt(node, index),
         isFinal: index < node.replica.final.batch.state.nextLeaf,
-        block: (node.at as RollupAt).block,
       }),
       signal,
     );
@@ -87,7 +86,9 @@ export class Exits {
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
-    const { payer, isClaimed } = await this.fillOf(hexlify(encodeLeaf(exit)), block, signal);
+    // This result is not verified, but `claim` reads it again before the sponsor pays anything.
+    const [chain, hash] = [account.forVisitor(client), keccak256(encodeLeaf(exit))];
+    const [payer, isClaimed] = await chain.view(ROLLUP_VAULT, this.deps.config.vault, "fillOf", [hash], signal);
     if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     // Without the mutex, concurrent requests would all pass the same budget check.

@@ -39,7 +39,7 @@ export class FreeNames {
     const { domain, names } = config;
     if (domain === undefined || names === undefined) return {};
     if (clock.monotonic() < this.heldUntil) return { domain };
-    const holder = await account.view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal);
+    const holder = await account.forVisitor("domain").view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal);
     if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
     this.heldUntil = clock.monotonic() + HELD_MS;
     return { domain };
@@ -70,7 +70,8 @@ export class FreeNames {
         "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
       );
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
-    const gas = await account.estimate({ to: names, data }, signal).catch((error: unknown) => {
+    const chain = account.forVisitor(client);
+    const gas = await chain.estimate({ to: names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
@@ -83,8 +84,7 @@ export class FreeNames {
     // Check the queue before the chain, because a queued name is deleted once its registration is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;
-    if (waiting !== undefined || (await account.view(NAMES, names, "primaryOf", [owner], signal)) !== "")
-      throw hasName();
+    if (waiting !== undefined || (await chain.view(NAMES, names, "primaryOf", [owner], signal)) !== "") throw hasName();
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }

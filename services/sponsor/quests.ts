@@ -33,6 +33,7 @@ const HOUR_MS = 3_600_000;
 const RETENTION_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;
 
+type Viewer = Pick<SponsorDeps["account"], "view">;
 type Quest = Returned<GameQuestsAbi, "questOf">;
 
 interface Player {
@@ -64,7 +65,8 @@ export class Quests {
     if (session === undefined || owner === undefined)
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     const player = { quest, owner };
-    const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
+    const isListed = config.games.includes(Number(session.game.gameId));
+    const terms = isListed ? await this.open(player, signal, account.forVisitor(client)) : undefined;
     if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)
       throw new HttpError(
         409,
@@ -211,18 +213,22 @@ export class Quests {
   }
 
   /** Returns a quest's terms if the player can still claim it. */
-  private async open({ quest, owner }: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
-    const { account, config, clock } = this.deps;
-    const found = await this.questOf(quest, signal).catch(orRevert);
+  private async open(
+    { quest, owner }: Player,
+    signal: AbortSignal,
+    chain: Viewer = this.deps.account,
+  ): Promise<Quest["terms"] | undefined> {
+    const { config, clock } = this.deps;
+    const found = await this.questOf(quest, signal, chain).catch(orRevert);
     if (found === undefined || found.claimed === found.terms.claims || found.terms.until < clock.now() / 1_000)
       return undefined;
-    return (await account.view(GAME_QUESTS, config.quests, "hasClaimed", [quest, owner], signal))
+    return (await chain.view(GAME_QUESTS, config.quests, "hasClaimed", [quest, owner], signal))
       ? undefined
       : found.terms;
   }
 
-  private questOf(quest: bigint, signal: AbortSignal): Promise<Quest> {
-    return this.deps.account.view(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
+  private questOf(quest: bigint, signal: AbortSignal, chain: Viewer = this.deps.account): Promise<Quest> {
+    return chain.view(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
   }
 
   private rowOf(player: Player) {

@@ -4,6 +4,8 @@ import { RESERVE_GAS } from "../../relayer/app/monitor";
 import type { ChainConfig } from "../../relayer/config/config";
 import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
 import { lastAttempt } from "../../relayer/store/submitAttempt";
+import { decodeCallResult } from "../../runtime/chain/callResult";
+import { callerNamed, type VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
 
 /** Time for which the balance and the gas price are cached, because anyone can trigger these lookups with a request. */
@@ -16,6 +18,7 @@ interface AccountDeps extends SendDeps {
   readonly txManager: SendDeps["txManager"] & GasMarket;
   readonly reader: Pick<ChainReader, "estimateGas" | "finalized">;
   readonly clock: Clock;
+  readonly visitors: VisitorRpc;
 }
 
 /** A call that has succeeded in a block which may not be final. */
@@ -27,6 +30,11 @@ interface Mined {
    * the account.
    */
   readonly term: AbortSignal;
+}
+
+interface VisitorReads extends Pick<SponsorAccount, "view"> {
+  /** Estimates the gas of a call from the sponsor's account. Throws ContractRevert if the call would revert. */
+  estimate(call: Pick<Call, "to" | "data">, signal: AbortSignal): Promise<bigint>;
 }
 
 /** The sponsor's account on layer 1. */
@@ -76,9 +84,18 @@ export class SponsorAccount {
     return this.access.view(abi, to, name, args, signal);
   }
 
-  /** Estimates the gas of a call from the sponsor's account. Throws ContractRevert if the call would revert. */
-  estimate(call: Pick<Call, "to" | "data">, signal: AbortSignal): Promise<bigint> {
-    return this.deps.reader.estimateGas({ from: this.address, ...call }, signal);
+  /**
+   * Returns the functions with which a request reads the chain. They call the visitors' RPC endpoint, and throw
+   * RATE_LIMITED if `client` has caused too many calls.
+   */
+  forVisitor(client: string): VisitorReads {
+    const [{ visitors }, caller] = [this.deps, callerNamed(client)];
+    return {
+      view: async (abi, to, name, args, signal) =>
+        decodeCallResult(abi, name, await visitors.call(caller, to, abi.encodeFunctionData(name, args), signal)),
+      estimate: async (call, signal) =>
+        BigInt(`${await visitors.request(caller, "eth_estimateGas", [{ from: this.address, ...call }], signal)}`),
+    };
   }
 
   /**

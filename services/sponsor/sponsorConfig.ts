@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { labelFault } from "../../protocol/apps/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 
 const PERCENT = "must be greater than 0 and at most 100";
@@ -34,6 +35,7 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
    * the database, the RPC endpoints and the port.
    */
   readonly relayer: RelayerConfig;
+  readonly visitorRpc: VisitorRpcConfig;
   /** Address of `RollupVault`. */
   readonly vault: string;
   /** Address of `GameQuests`. */

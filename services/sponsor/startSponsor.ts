@@ -11,6 +11,7 @@ import { RollupRunner } from "../../relayer/layer2/runFollower";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
+import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -65,7 +66,8 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   ];
   const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
-  const sending = { rollup: { chainId, rollup }, reader, txManager, store, clock };
+  const visitors = VisitorRpc.of("sponsor", config.visitorRpc, clock);
+  const sending = { rollup: { chainId, rollup }, reader, txManager, store, clock, visitors };
   const deps: SponsorDeps = {
     ...{ config, rollup, db, runner, reader, clock, log },
     budget: new Budget(db, config, clock),

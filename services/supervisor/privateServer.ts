@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { parseSettings, configError } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
@@ -34,17 +34,18 @@ const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts
 export async function startPrivateServer(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
   const { chainId, onchain } = await networkOf(site, config.directory);
-  const rpc = new RpcClient(`${site}/rpc`, READ_MS);
+  const visitorRpc = { urls: [`${site}/rpc`], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
   const nostr = {
     ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "key-server.key"), chainId },
-    ...{ proxies: config.proxies, assets: onchain.contracts.GameAssets, rpcUrl: `${site}/rpc`, sequencer: site },
+    ...{ proxies: config.proxies, assets: onchain.contracts.GameAssets, visitorRpc, sequencer: site },
   };
   const addresses: Readonly<Record<string, string>> = onchain.contracts;
   return startFiles(
     { ...config, peers: [...new Set([site, ...config.peers])] },
     {
       indexer: site,
-      endpoint: { request: (...call) => rpc.request(...call), addressOf: async (name) => addresses[name] },
+      visitorRpc,
+      addressOf: async (name) => addresses[name],
       extend: async (app) => log.info({ key: addNostrRelay(app, nostr, log) }, "key server started"),
     },
     log,

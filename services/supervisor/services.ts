@@ -1,4 +1,3 @@
-import { ChainAccess } from "../../relayer/app/chainAccess";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { Listening } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
@@ -31,7 +30,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
           "sequencer: this configuration uses another site's sequencer. To run your own, set sequencer.sender.",
         ]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
-      return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
+      return startRelayer(sequencerOf(site.sequencer, site, await listedGames(site, signal)), log, undefined);
     },
   },
   sponsor: {
@@ -63,15 +62,11 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "store and serve the files of games, parcels, creations and accounts",
     server: ({ files }) => files,
     ready: "/health",
-    async start({ files, indexer, chains: [home] }, log) {
-      const access = new ChainAccess(home);
+    async start({ files, indexer, visitorRpc, chains: [home] }, log) {
       const contracts: Readonly<Record<string, { readonly address: string } | undefined>> =
         home.deploymentFile.contracts;
-      const endpoint = {
-        request: access.request.bind(access),
-        addressOf: async (name: string) => contracts[name]?.address,
-      };
-      const sources = { indexer: contracts.World && urlOf(indexer), endpoint };
+      const addressOf = async (name: string) => contracts[name]?.address;
+      const sources = { indexer: contracts.World && urlOf(indexer), visitorRpc, addressOf };
       return (await import("../files/startFiles")).startFiles(files, sources, log);
     },
   },
@@ -112,11 +107,16 @@ async function listedGames(site: SiteConfig, signal: AbortSignal): Promise<reado
   return [...Object.values((await siteFacts(site, signal)).games), ...Object.keys(site.files.listed).map(Number)];
 }
 
-/** Adds the site's games to those that a sequencer sponsors. */
-function sponsoring(config: RelayerConfig, games: readonly number[]): RelayerConfig {
+/** Adds the site's games to those that a sequencer sponsors, and makes it read stakes as the visitors' calls. */
+export function sequencerOf(
+  config: RelayerConfig,
+  { visitorRpc }: SiteConfig,
+  games: readonly number[],
+): RelayerConfig {
   const { rollup } = config;
   if (rollup?.sequencer === undefined) return config;
   const { quotas } = rollup.sequencer;
   const sponsored = new Set([...quotas.sponsored, ...games.map(BigInt)]);
-  return { ...config, rollup: { ...rollup, sequencer: { ...rollup.sequencer, quotas: { ...quotas, sponsored } } } };
+  const sequencer = { ...rollup.sequencer, quotas: { ...quotas, sponsored }, visitorRpc };
+  return { ...config, rollup: { ...rollup, sequencer } };
 }

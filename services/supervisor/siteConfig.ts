@@ -9,6 +9,7 @@ import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadCon
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 import type { KeySource } from "../../runtime/config/keystore";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
@@ -99,7 +100,7 @@ type SiteFile = z.output<typeof siteSchema>;
 
 /** A site's configuration of one chain, with the chain's deployment file. */
 export interface SiteChain
-  extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
+  extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc" | "visitorRpcUrl"> {
   readonly deploymentFile: Deployed;
 }
 
@@ -120,6 +121,8 @@ export interface SiteConfig extends Pick<
   readonly tokenSecretFile: string;
   /** The home chain comes first. */
   readonly chains: readonly [SiteChain, ...SiteChain[]];
+  /** How the services read the home chain for visitors. */
+  readonly visitorRpc: VisitorRpcConfig;
   readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
   readonly monitor: Listening;
   /** Undefined if another site runs the sequencer. */
@@ -162,18 +165,20 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   });
   const tokenSecretFile = resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret"));
   const behindWeb = { proxies: [LOOPBACK], tokenSecretFile };
+  const visitorRpc = visitorRpcOf(chains[0], file);
   const relayerOf = relayerConfigs(file, folder, directory, tokenSecretFile);
   const sequencer =
     typeof file.sequencer === "string" ? undefined : relayerOf("sequencer", file.sequencer, place(2, file.sequencer));
   const sequencerUrl = sequencer === undefined ? (file.sequencer as string).replace(/\/+$/, "") : urlOf(sequencer.api);
   const indexer: IndexerConfig = {
     ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
-    chains: chains.map((chain, position) => indexerChainOf(chain, position, file.chains[position]?.lockboxes)),
+    chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
+    totalCallsPerSecond: visitorRpc.totalCallsPerSecond,
     store: shared ?? { sqlite: join(directory, "indexer/indexer.sqlite") },
     directory: join(directory, "indexer"),
   };
   const sponsor = {
-    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl },
+    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl, visitorRpc },
     relayer: relayerOf(
       "sponsor",
       file.sponsor,
@@ -189,12 +194,10 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file.files, ...place(5, file.files), s3 },
     ...{ ...behindWeb, directory: join(directory, "files") },
   };
-  const [rpcUrl, ...others] = chains.map(({ chainId, endpoints }, at) => {
-    return [`${chainId}`, file.chains[at]?.visitorRpcUrl ?? (endpoints[0]?.url as string)] as const;
-  });
+  const [rpcUrl, ...others] = chains.map((chain) => [`${chain.chainId}`, visitorRpcOf(chain, file).urls[0] as string]);
   const nostr = {
     ...{ ...file.nostr, ...place(6, file.nostr), ...behindWeb, sequencer: sequencerUrl },
-    ...{ chainId: Number(chains[0].chainId), rpcUrl: rpcUrl?.[1] as string },
+    ...{ chainId: Number(chains[0].chainId), visitorRpc },
     assets: chains[0].deploymentFile.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
@@ -205,7 +208,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
   const web = {
-    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile },
+    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: sequencer !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, rpcUrl: rpcUrl?.[1] as string, otherChains: Object.fromEntries(others) },
@@ -216,15 +219,28 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   return {
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
-    keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer),
+    visitorRpc,
+    keeper:
+      file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };
 }
 
-function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, indexer: Listening): KeeperConfig {
+const visitorRpcOf = ({ visitorRpcUrl, endpoints }: SiteChain, { web }: SiteFile): VisitorRpcConfig => ({
+  urls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],
+  totalCallsPerSecond: web.totalCallsPerSecond,
+});
+
+function keeperOf(
+  { sender, store, api }: RelayerConfig,
+  chain: SiteChain,
+  indexer: Listening,
+  visitorRpc: VisitorRpcConfig,
+): KeeperConfig {
   return {
     ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, indexer: urlOf(indexer) },
     ...(store as { readonly sqlite: string }),
     contracts: chain.deploymentFile.contracts,
+    visitorRpc,
   };
 }
 

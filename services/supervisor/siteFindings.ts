@@ -42,6 +42,20 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
   ]);
 }
 
+/** Returns a warning for each chain whose visitors use the same RPC endpoint as the site's own work. */
+export function sharedEndpointWarnings({ chains }: SiteConfig): readonly string[] {
+  return chains
+    .filter(
+      ({ visitorRpcUrl, endpoints }) =>
+        visitorRpcUrl === undefined || endpoints.some(({ url }) => url === visitorRpcUrl),
+    )
+    .map(
+      ({ name }) =>
+        `! ${name}: visitors can use up the RPC plan that the site depends on. Set visitorRpcUrl to a separate ` +
+        "endpoint. See docs/guides/operate/host-site.md#visitors-use-up-the-rpc-plan",
+    );
+}
+
 async function tryPort({ host, port }: Listening): Promise<string> {
   const server = createServer().listen(port, host);
   await once(server, "listening");

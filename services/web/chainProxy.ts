@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
-import { clientIp } from "../../runtime/http/clientIp";
+import { clientOf } from "../../runtime/http/client";
 import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
@@ -84,12 +84,12 @@ export function addChainProxy(
   app.post(path, async (request, reply) => {
     const isBatch = Array.isArray(request.body);
     const calls = isBatch ? parseRequest(batch, request.body) : [parseRequest(call, request.body)];
-    const visitor = clientIp(request.ip);
-    limits.countAsked(visitor, calls.length);
+    const client = clientOf(request);
+    limits.countAsked(client, calls.length);
     const responses = new Map(calls.map((each) => [each, cache.get(each)]));
     const missing = calls.filter((each) => responses.get(each) === undefined);
     if (missing.length > 0) {
-      limits.countForwarded(visitor, missing.length);
+      limits.countForwarded(client, missing.length);
       const fresh = await cache.keep(missing, ask(missing));
       for (const [at, each] of missing.entries()) responses.set(each, fresh[at]);
     }

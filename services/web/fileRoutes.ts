@@ -8,6 +8,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
 import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
+import { clientOf, headersFor } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { fetchBlock } from "../../sdk/files/fetchFile";
@@ -92,10 +93,10 @@ export async function addFileRoutes(
 
 /** Forwards a request to the `files` service, and passes on its response with headers that are built here. */
 async function pass(request: FastifyRequest, reply: FastifyReply, files: string, own: object): Promise<FastifyReply> {
-  const { method, url, ip, host, protocol, raw } = request;
+  const { method, url, host, protocol, raw } = request;
   const { range, "content-length": length } = request.headers;
   const headers = {
-    ...{ "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol },
+    ...{ ...headersFor(clientOf(request)), "x-forwarded-host": host, "x-forwarded-proto": protocol },
     ...(range && { range }),
     // Without keep-alive, the service would reset the connection after an early rejection, which would be lost.
     ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),

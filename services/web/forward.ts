@@ -3,6 +3,8 @@ import { pipeline, type Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import httpProxy from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
+import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -19,8 +21,14 @@ const LAST_STATUS = 599;
  */
 const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
 
-/** Status codes that are passed on. Redirects and statuses that prompt for a password are excluded. */
-const WITH_BODY = [200, 400, 404, 409, 413, 415, 422, 429, 500, 503];
+/** Matches a token in a query string, with the separator that follows it. Every JSON Web Token starts with `ey`. */
+const TOKEN_IN_QUERY = new RegExp(`(?<=[?&])${TOKEN_PARAMETER}=ey[^&]*&?`, "g");
+
+/**
+ * Status codes that are passed on, which exclude redirects. A 401 makes no browser prompt for a password, because the
+ * `WWW-Authenticate` header is never passed on.
+ */
+const WITH_BODY = [200, 400, 401, 404, 409, 413, 415, 422, 429, 500, 503];
 const WITHOUT_BODY = [204, 304];
 
 /**
@@ -40,7 +48,7 @@ const RESPONSE_HEADERS = Object.entries({
   "retry-after": /^\d{1,4}$/,
   link: /^<\?[\w=&%]*>; rel="next"$/,
   "access-control-allow-origin": /^\*$/,
-  "access-control-allow-headers": /^(\*|content-type)$/,
+  "access-control-allow-headers": /^((\*|authorization|content-type)(, ?|$)){1,3}$/,
   "access-control-allow-methods": /^\*$/,
 });
 
@@ -49,6 +57,13 @@ interface UpstreamResponse {
   readonly statusCode: number;
   readonly headers: IncomingHttpHeaders;
   readonly stream: Readable;
+}
+
+interface ForwardOptions {
+  readonly clock: Pick<Clock, "monotonic">;
+  readonly log: Log;
+  /** If true, the upstream server also receives the client's token. Set it only for this site's own services. */
+  readonly passesToken?: boolean;
 }
 
 /**
@@ -62,7 +77,7 @@ export async function forward(
   app: FastifyInstance,
   prefix: string,
   upstream: string,
-  { clock, log }: { readonly clock: Pick<Clock, "monotonic">; readonly log: Log },
+  { clock, log, passesToken }: ForwardOptions,
 ): Promise<void> {
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
@@ -92,10 +107,16 @@ export async function forward(
     proxyPayloads: false,
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
+    preHandler(request, _reply, done) {
+      // `clientOf` remembers its result, so the client stays known after the token is removed from the URL.
+      clientOf(request);
+      request.raw.url = request.url.replace(TOKEN_IN_QUERY, "");
+      done();
+    },
     replyOptions: {
-      rewriteRequestHeaders: ({ ip }, headers) => ({
+      rewriteRequestHeaders: (request, headers) => ({
         ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
-        "x-forwarded-for": ip,
+        ...headersFor(passesToken ? clientOf(request as FastifyRequest) : anonymousClient(request.ip)),
       }),
       // By default, the proxy would retry a GET up to ten times after a 503 response.
       retryDelay: () => null,

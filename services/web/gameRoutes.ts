@@ -5,7 +5,8 @@ import { SAMPLES_FILE, type GameWithRules, type HostedGame, type Sample } from "
 import { withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
-import { fetchFor } from "../../runtime/http/clientIp";
+import { clientOf } from "../../runtime/http/client";
+import { fetchFor } from "../../runtime/http/fetchFor";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
 import { addFileRoutes, filesUnavailable } from "./fileRoutes";
@@ -32,8 +33,8 @@ export async function addGameRoutes(
       return { ...sample, id, isListed: true, code, callGas: SAMPLE_CALL_GAS[contract] };
     });
   };
-  const askFiles = <Value>({ ip }: FastifyRequest, path: string): Promise<Value> =>
-    ask({ origin: config.files, fetcher: fetchFor(ip) }, path);
+  const askFiles = <Value>(request: FastifyRequest, path: string): Promise<Value> =>
+    ask({ origin: config.files, fetcher: fetchFor(clientOf(request)) }, path);
   let listed: readonly HostedGame[] = [];
   app.get("/games", async (request) => {
     const told = await askFiles(request, "/games").catch(() => undefined);

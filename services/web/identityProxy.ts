@@ -1,5 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { IDENTITY_PATH, RETURN_PATH } from "../../protocol/api/identity";
+import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
 import { HttpError } from "../../runtime/http/httpError";
 
 const RESPONSE_TIMEOUT_MS = 20_000;
@@ -35,13 +36,16 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
       const url = IDENTITY_PATH + path;
       scope.route<{ Body?: string }>({
         ...{ ...LIMITS, url, method: ["GET", "POST", "OPTIONS"] },
-        async handler({ method, headers, body = null, ip, host, protocol }, reply) {
+        async handler(request, reply) {
+          const { method, headers, body = null, ip, host, protocol } = request;
           if (STANDARD.includes(path)) reply.headers(OPEN);
           if (method === "OPTIONS") return reply.status(204).send();
           const passed = ["content-type", "authorization"].flatMap((name) =>
             name in headers ? [[name, `${headers[name]}`]] : [],
           );
-          const own = { "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol };
+          // On the standard paths, the Authorization header belongs to OAuth, so it cannot carry a client token.
+          const client = STANDARD.includes(path) ? anonymousClient(ip) : clientOf(request);
+          const own = { ...headersFor(client), "x-forwarded-host": host, "x-forwarded-proto": protocol };
           const [status, value] = await askJson(upstream + url, {
             ...{ method: method === "POST" ? method : "GET", body },
             headers: { ...Object.fromEntries(passed), ...own },

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import * as z from "zod";
 import type { Network } from "../../protocol/api/siteNetwork";
+import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 
@@ -12,7 +13,7 @@ export const webSettings = z.strictObject({
   proxies: trustedProxies,
   appDirectory: z.string().min(1).optional(),
   callsPerSecond: z.int("expected a whole number").min(3, "must be at least 3").default(20),
-  totalCallsPerSecond: z.int("expected a whole number").min(6, "must be at least 6").default(100),
+  totalCallsPerSecond: z.int("expected a whole number").min(20, "must be at least 20").default(TOTAL_CALLS_PER_SECOND),
   passkeyDomain: z
     .string()
     .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "expected a domain in lower case, such as example.com")
@@ -28,6 +29,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly tokenSecretFile?: string | undefined;
   /** Returns the response to `GET /network`. */
   readonly network: () => Network;
+  /** True if this site runs the sequencer. Another operator's sequencer never receives a client's token. */
+  readonly ownsSequencer?: boolean;
   /** URLs of the other services. */
   readonly sequencer: string;
   readonly sponsor: string;

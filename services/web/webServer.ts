@@ -96,7 +96,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.addHook("onRequest", async ({ method, url }, reply) => {
     reply.headers(HEADERS);
     if (!OPEN_PATHS.test(url)) return;
-    reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "access-control-allow-headers": "authorization, content-type",
+    });
     if (method === "OPTIONS") return reply.status(204).send();
   });
 
@@ -130,13 +133,16 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
-  for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
+  const ownService = { clock, log, passesToken: true };
+  await forward(app, "/rollup", sequencer, { clock, log, passesToken: config.ownsSequencer === true });
+  const upstreams = { "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
+  for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, ownService);
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
+  // The keeper gets no token, because it would link a ballot to the voter's other requests.
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
   if (config.nostr !== undefined) {
     addNostrTunnel(app, config.nostr, proxies);
-    await forward(app, NOSTR_PATH, config.nostr, { clock, log });
+    await forward(app, NOSTR_PATH, config.nostr, ownService);
   }
   return app;
 }

@@ -20,7 +20,7 @@ const MAX_CORES = 0.5;
 /** Runs a server, and responds to each message from the parent process with its CPU time in milliseconds. */
 async function serve(folder: string, relay: string | undefined): Promise<void> {
   const { origin } = await (relay === undefined
-    ? startTestRelay(folder, { connectionsPerIp: VISITORS })
+    ? startTestRelay(folder, { connectionsPerClient: VISITORS })
     : startWebBefore(folder, relay, []));
   process.on("message", () => process.send?.((process.cpuUsage().user + process.cpuUsage().system) / 1_000));
   process.on("disconnect", () => process.exit()).send?.(origin);

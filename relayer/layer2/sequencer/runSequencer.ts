@@ -1,5 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { insist, repeat } from "../../../runtime/async/loop";
+import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
 import type { SequencerConfig } from "../../config/config";
 import type { Layer2Store } from "../layer2Store";
@@ -20,6 +21,7 @@ import { Layer1 } from "./posting/layer1";
 import { hardLimits, workLimits } from "./batches/batchLimits";
 import { Poster } from "./posting/poster";
 import { Sequencer, type SequencerOptions } from "./sequencer";
+import type { StakeSource } from "./sequencerPorts";
 import { Sidecars } from "./posting/sidecars";
 import { ChainStakes, NO_STAKES } from "./quotas/stakes";
 
@@ -74,8 +76,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     ...{ crypto, digests, rules, clock, emit },
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,
-    stakes:
-      config.staking === undefined ? NO_STAKES : new ChainStakes({ staking: config.staking, rollup }, reader, clock),
+    stakes: stakesOf(deps),
     chain: layer1,
     queue: layer1,
     states: new ChainStates(runner, crypto),
@@ -104,6 +105,19 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
       }
     },
   };
+}
+
+/** Returns the source of stakes. Any transaction or quota delegation can cause a read, so reads count as visitors'. */
+export function stakesOf({
+  config,
+  rollup,
+  reader,
+  clock,
+}: Pick<SequencerRunDeps, "config" | "rollup" | "reader" | "clock">): StakeSource {
+  if (config.staking === undefined) return NO_STAKES;
+  const visitors = config.visitorRpc && VisitorRpc.of("sequencer", config.visitorRpc, clock);
+  const call: ChainReader["call"] = (...given) => visitors?.call(undefined, ...given) ?? reader.call(...given);
+  return new ChainStakes({ staking: config.staking, rollup }, { call }, clock);
 }
 
 /** Reads the rollup contract's constants, retrying for as long as the chain is unavailable. */

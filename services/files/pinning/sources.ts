@@ -59,7 +59,10 @@ export interface IndexerPort {
   grid(square: Square): Promise<readonly GridParcel[]>;
 }
 
-/** The chain queries that a file server needs. Each function throws RPC_UNAVAILABLE if no RPC endpoint responds. */
+/**
+ * The chain queries that a file server needs. Each function throws RPC_UNAVAILABLE if no RPC endpoint responds, and
+ * RATE_LIMITED if the client has caused too many calls.
+ */
 export interface ChainPort {
   /** Returns a game's metadata URI, or an empty string for an unknown game. */
   uriOf(gameId: number): Promise<string>;
@@ -166,6 +169,7 @@ export interface Endpoint {
 
 export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
   const unavailable = (error: unknown): never => {
+    if (error instanceof HttpError) throw error;
     log.warn({ error }, "failed to read chain");
     throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
   };

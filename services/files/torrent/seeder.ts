@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { createServer, type Server, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
-import { clientIp } from "../../../runtime/http/clientIp";
+import { anonymousClient, type Client } from "../../../runtime/http/client";
 import type { Allowance } from "../allowance";
 import type { FileStore } from "../store/fileStore";
 import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
@@ -31,10 +31,11 @@ interface Seeding {
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
   const [id, clients] = [Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`), new Map<Socket, string>()];
   const server = createServer((socket) => {
-    const client = clientIp(socket.remoteAddress ?? "");
+    const client = anonymousClient(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
-    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.perIp) return socket.destroy();
-    clients.set(socket, client);
+    if ([...clients.values()].filter((each) => each === client.address).length >= CONNECTIONS.perIp)
+      return socket.destroy();
+    clients.set(socket, client.address);
     // Errors are expected here, because a disconnect or a malformed message ends `serve` by throwing.
     return serve(socket, client, id, seeding)
       .catch(() => undefined)
@@ -68,7 +69,7 @@ function readerOf(socket: Socket): (length: number) => Promise<Buffer> {
 
 async function serve(
   socket: Socket,
-  client: string,
+  client: Client,
   id: Buffer,
   { torrents, store, allowance }: Seeding,
 ): Promise<void> {

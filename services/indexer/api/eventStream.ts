@@ -1,7 +1,8 @@
 import type { ServerResponse } from "node:http";
 import type { FastifyInstance } from "fastify";
-import { clientIp } from "../../../runtime/http/clientIp";
+import { clientOf, type Client } from "../../../runtime/http/client";
 import { closingSignal } from "../../../runtime/http/closingSignal";
+import { FairCounter } from "../../../runtime/http/fairShare";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import { repeat } from "../../../runtime/async/loop";
@@ -10,7 +11,7 @@ import { LAYER2 } from "../entities";
 import { newestEvent } from "./queries/events";
 import type { Indexer } from "../route";
 
-const MAX_STREAMS = { all: 500, perIp: 4 } as const;
+const MAX_STREAMS = { total: 500, perAddress: 64, perClient: 4 } as const;
 const EVENTS_AT_ONCE = 200;
 /** Delay before the next events are sent while a listener is still catching up. */
 const BEHIND_MS = 50;
@@ -22,12 +23,14 @@ const HEARTBEAT_MS = 5_000;
  * limit.
  */
 interface Allowance {
-  allows(client: string): boolean;
-  charge(client: string, text: string): void;
+  allows(client: Client): boolean;
+  charge(client: Client, text: string): void;
 }
 
+type StreamDeps = Pick<Indexer, "store" | "config" | "clock">;
+
 interface Listener {
-  readonly client: string;
+  readonly client: Client;
   readonly response: ServerResponse;
   /** Key of the last event sent from each chain. Joined with dots, the keys form the server-sent event ID. */
   readonly keys: string[];
@@ -38,10 +41,10 @@ interface Listener {
  * Registers `GET /api/stream`, which streams events as server-sent events. Events are read from the database, so a
  * client can resume on any indexer process, however long it was disconnected.
  */
-export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance: Allowance, log: Log): void {
+export function addEventStream(app: FastifyInstance, indexer: StreamDeps, allowance: Allowance, log: Log): void {
   const { store, config, clock } = indexer;
   const chains = [...config.chains.map(({ chainId }) => chainId), LAYER2];
-  const listeners = new Set<Listener>();
+  const [listeners, streams] = [new Set<Listener>(), new FairCounter(MAX_STREAMS)];
   app.get("/api/stream", { exposeHeadRoute: false }, async (request, reply) => {
     const given = request.headers["last-event-id"]?.toString().split(".");
     const keys =
@@ -49,15 +52,15 @@ export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance
     if (keys.length !== chains.length || !keys.every((key) => /^[0-9a-f]{1,27}$/.test(key))) {
       throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: expected the ID of an event from this stream");
     }
-    const client = clientIp(request.ip);
-    if (
-      listeners.size >= MAX_STREAMS.all ||
-      [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.perIp
-    ) {
+    const client = clientOf(request);
+    const release = streams.acquire(client, () => reply.raw.destroy());
+    if (release === undefined) {
       throw new HttpError(429, "RATE_LIMITED", "Too many streams are open. Close one, or poll /api/events instead.");
     }
     const response = reply.hijack().raw;
-    response.writeHead(200, {
+    // The client may have left while the keys were read.
+    if (response.destroyed) return release();
+    response.once("close", release).writeHead(200, {
       "content-type": "text/event-stream",
       "cache-control": "no-store",
       "access-control-allow-origin": "*",
@@ -84,7 +87,7 @@ export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance
  * socket buffer is full is skipped until the buffer drains.
  */
 async function send(
-  { store, clock }: Indexer,
+  { store, clock }: StreamDeps,
   chains: readonly number[],
   listeners: Set<Listener>,
   allowance: Allowance,

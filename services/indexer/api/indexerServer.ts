@@ -1,11 +1,14 @@
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { Page } from "../../../protocol/api/indexerApi";
-import { clientIp, keepAllHeaders } from "../../../runtime/http/clientIp";
-import { acceptTokens } from "../../../runtime/http/client";
+import { keepAllHeaders } from "../../../runtime/http/clientIp";
+import { acceptTokens, clientOf, type Client } from "../../../runtime/http/client";
+import { ClientRateLimit } from "../../../runtime/http/clientLimits";
+import { FairCounter } from "../../../runtime/http/fairShare";
 import { tokensFrom } from "../../../runtime/http/tokens";
 import { serveMetrics } from "../../../runtime/metrics/httpMetrics";
 import { closingSignal } from "../../../runtime/http/closingSignal";
+import { linkAbort } from "../../../runtime/async/abort";
 import { isRetriable } from "../../../runtime/errors";
 import {
   HttpError,
@@ -16,8 +19,8 @@ import {
   rateLimited,
 } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
-import { RateLimit } from "../../../runtime/http/rateLimit";
 import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
+import type { ChainSource } from "../chainSource";
 import { chainReadSchema } from "./chainReads";
 import { csvOf } from "./csv";
 import { addEventStream } from "./eventStream";
@@ -25,19 +28,29 @@ import { isList, openApiOf } from "./openApi";
 import { addOrder } from "./queries/orders";
 import { PARAMETER, chainOf, type Indexer, type Route } from "../route";
 import { ROUTES } from "./routes/routes";
+import { visitorChains } from "./visitorChains";
 
-const BURST_SECONDS = 10;
+/** Burst size, in seconds' worth of requests. Visitors without tokens at one address open the web app within it. */
+const BURST_SECONDS = 30;
+/** The ceiling of an IP address, as a multiple of one client's rate limit. */
+const CLIENTS_PER_ADDRESS = 6;
 /** Time by which the indexer may lag behind a chain's finalized block and still report that it is ready. */
 const LAG_SECONDS = 60;
 /** Maximum number of concurrent requests that wait for RPC endpoints or relayers. */
-const MAX_REMOTE = { all: 64, perIp: 16 } as const;
+const MAX_REMOTE = { total: 256, perAddress: 64, perClient: 16 } as const;
 /** Maximum number of pages, of 100 rows each, in one CSV file. */
 const CSV_PAGES = 10;
 /** Number of response characters that count as one additional request in the rate limit. */
 const CHARACTERS_PER_REQUEST = 50_000;
 
+/** What the HTTP server is built from. Route handlers never see the `ChainSource`s, which the follower uses. */
+export interface IndexerSources extends Omit<Indexer, "chains" | "home"> {
+  readonly chains: readonly ChainSource[];
+  readonly home: ChainSource | undefined;
+}
+
 /** Builds the indexer's HTTP server without starting to listen. */
-export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
+export function buildIndexerApi(indexer: IndexerSources, log: Log): FastifyInstance {
   const { config, clock } = indexer;
   const app = fastify({
     bodyLimit: 4_096,
@@ -49,8 +62,10 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
   keepAllHeaders(app.server);
   acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
   serveMetrics(app);
-  const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
-  const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
+  const { requestsPerSecond: perSecond } = config;
+  const rates = { perSecond, burst: BURST_SECONDS * perSecond, clientsPerAddress: CLIENTS_PER_ADDRESS };
+  const rate = new ClientRateLimit(rates, clock);
+  const charge = (client: Client, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
   registerErrorHandlers(app, log);
   app.setNotFoundHandler(async (_request, reply) =>
     sendHttpError(reply, notFound("NOT_FOUND", "Unknown route. See /openapi.json for the available routes.")),
@@ -61,25 +76,28 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
       "x-content-type-options": "nosniff",
       "cache-control": "no-cache",
     });
-    if (request.url === "/health" || rate.allows(clientIp(request.ip))) return;
+    if (request.url === "/health" || rate.allows(clientOf(request))) return;
     reply.header("retry-after", 1);
     throw rateLimited();
   });
   app.addHook("onSend", async (request, _reply, body) => {
-    if (typeof body === "string") charge(clientIp(request.ip), body);
+    if (typeof body === "string") charge(clientOf(request), body);
   });
   const dispatcher = new RouteDispatcher(indexer, closingSignal(app), log);
   for (const route of ROUTES)
     app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
   app.options("/api/*", async (_request, reply) =>
-    reply.header("access-control-allow-headers", "*").status(204).send(),
+    reply.header("access-control-allow-headers", "*, authorization").status(204).send(),
   );
   app.post("/api/chains/:chainId/rpc", async (request) => {
-    const chain = chainOf(indexer, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);
+    const { chainId } = parseRequest(z.object({ chainId: PARAMETER.whole }), request.params);
+    const chain = chainOf(dispatcher.viewOf(request), chainId);
     const { method, params } = parseRequest(chainReadSchema, request.body);
     return { result: await dispatcher.remote(request, (signal) => chain.ask(method, params, signal)) };
   });
-  app.post("/api/orders", (request) => dispatcher.remote(request, (signal) => addOrder(indexer, request.body, signal)));
+  app.post("/api/orders", (request) =>
+    dispatcher.remote(request, (signal) => addOrder(dispatcher.viewOf(request), request.body, signal)),
+  );
   addEventStream(app, indexer, { allows: (client) => rate.allows(client, 0), charge }, log);
   let description: object | undefined;
   app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
@@ -92,7 +110,7 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
 }
 
 /** Returns a message for each chain that is not indexed up to a recent block. */
-async function lagsOf({ config, store, clock }: Indexer): Promise<readonly string[]> {
+async function lagsOf({ config, store, clock }: IndexerSources): Promise<readonly string[]> {
   const cursors = await store.entitiesUnder("cursor");
   return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
     const cursor = cursors.get(`${chainId}`);
@@ -107,19 +125,27 @@ async function lagsOf({ config, store, clock }: Indexer): Promise<readonly strin
 /** Runs route handlers, and applies the caching or concurrency limit that each route's `cost` class requires. */
 class RouteDispatcher {
   private readonly shared = new Map<string, Promise<unknown>>();
-  /** Client IP address of each request that is waiting for an external server. */
-  private readonly waiting: string[] = [];
+  private readonly waiting = new FairCounter(MAX_REMOTE);
+  private readonly chainsFor: ReturnType<typeof visitorChains>;
 
   constructor(
-    private readonly indexer: Indexer,
+    private readonly indexer: IndexerSources,
     private readonly closing: AbortSignal,
     private readonly log: Log,
-  ) {}
+  ) {
+    this.chainsFor = visitorChains(indexer.chains, indexer.config.totalCallsPerSecond, indexer.clock, closing);
+  }
+
+  /** Returns the dependencies of a request's handler, whose RPC calls count against the request's client. */
+  viewOf(request: FastifyRequest): Indexer {
+    const chains = this.chainsFor(clientOf(request));
+    return { ...this.indexer, chains, home: chains.find(({ config }) => config === this.indexer.home?.config) };
+  }
 
   async handler(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const given = { ...(request.query as Record<string, unknown>), ...(request.params as Record<string, unknown>) };
     if (isList(route) && given.format === "csv") return this.csv(route, given, request, reply);
-    const handler = (): Promise<unknown> => route.handler(this.indexer, given, this.closing);
+    const handler = (signal = this.closing): Promise<unknown> => route.handler(this.viewOf(request), given, signal);
     if (route.cost === "live") return handler();
     if (route.cost === "remote") return this.remote(request, handler);
     if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, handler) : handler();
@@ -131,16 +157,16 @@ class RouteDispatcher {
   }
 
   async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
-    const { waiting } = this;
-    const client = clientIp(request.ip);
-    if (waiting.length >= MAX_REMOTE.all || waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp) {
+    const { controller, unlink } = linkAbort(this.closing);
+    const release = this.waiting.acquire(clientOf(request), () => controller.abort());
+    if (release === undefined) {
+      unlink();
       throw new HttpError(503, "BUSY", "Too many requests are waiting for RPC responses. Try again later.");
     }
-    waiting.push(client);
     try {
-      return await ask(this.closing);
+      return await ask(controller.signal);
     } catch (error) {
-      if (!isRetriable(error) && !this.closing.aborted) throw error;
+      if (!isRetriable(error) && !controller.signal.aborted) throw error;
       // Do not return the error itself, because it contains the operator's RPC URLs.
       this.log.debug({ error }, "request to a chain failed");
       throw new HttpError(
@@ -149,7 +175,8 @@ class RouteDispatcher {
         "No RPC endpoint of the chain could serve this request. Try again later.",
       );
     } finally {
-      waiting.splice(waiting.indexOf(client), 1);
+      release();
+      unlink();
     }
   }
 
@@ -170,7 +197,7 @@ class RouteDispatcher {
     let { before } = given;
     for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
       const page = (await route.handler(
-        this.indexer,
+        this.viewOf(request),
         { ...given, before, limit: "100" },
         this.closing,
       )) as Page<object>;

@@ -1,12 +1,14 @@
-import { matchFilter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/nostr/chat";
 import type { ChatRealm, FriendState } from "../../../protocol/nostr/chat";
 import { hex32, tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
+import type { Client } from "../../../runtime/http/client";
+import { ClientRateLimit } from "../../../runtime/http/clientLimits";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import type { Clock } from "../../../runtime/ports";
 import type { SqlNotifier } from "../../../runtime/sql/sqlEngine";
 import { accountOf } from "../../../sdk/chat/profile";
+import { matcherOf } from "../filters";
 import { countKeys, type EventFilter, type EventStore, type Stored } from "./eventStore";
 
 const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
@@ -27,6 +29,9 @@ const KEY_BYTES = 256;
  * the future could never be replaced.
  */
 const AHEAD_SECONDS = 86_400;
+/** Rate limits on stored events, in bytes. */
+const WRITTEN = { perSecond: 256, burst: 2 * 1_048_576, clientsPerAddress: 8 } as const;
+const READ = { perSecond: 65_536, burst: 4 * 1_048_576, clientsPerAddress: 4 } as const;
 const LIMITED = "rate-limited: too many stored events, try again later";
 const FAILED = "error: the relay's database or the sequencer is unavailable, try again later";
 const REJECTIONS = {
@@ -37,7 +42,7 @@ const REJECTIONS = {
 /** An authenticated connection. */
 export interface Reader {
   readonly key: string;
-  readonly source: string;
+  readonly source: Client;
   readonly subscriptions: ReadonlyMap<string, readonly EventFilter[]>;
   send(text: string): void;
 }
@@ -45,7 +50,6 @@ export interface Reader {
 export interface EventStorageDeps {
   readonly store: EventStore;
   readonly realm: ChatRealm;
-  readonly connectionsPerIp: number;
   readonly clock: Pick<Clock, "monotonic" | "now">;
   readonly notifier?: SqlNotifier | undefined;
   /** True if an address has an account on layer 2. */
@@ -61,7 +65,9 @@ export class EventStorage {
   private readonly readersOf = new Map<string, Set<Reader>>();
   /** The keys that each connection watches, with the friend state that was last sent for each. */
   private readonly watched = new Map<Reader, Map<string, FriendState | undefined>>();
-  private readonly limits: Readonly<Record<"pairs" | "senders" | "written" | "read", RateLimit>>;
+  private readonly limits: Readonly<
+    Record<"pairs" | "senders", RateLimit> & Record<"written" | "read", ClientRateLimit>
+  >;
   /** Promise chain that serializes notifications, so that they are sent in order. */
   private turn: Promise<void> = Promise.resolve();
   private isPolling = false;
@@ -72,12 +78,12 @@ export class EventStorage {
     private readonly deps: EventStorageDeps,
     private last: number,
   ) {
-    const [{ clock, connectionsPerIp: share }, { perMinute, members }] = [deps, CHAT_LIMITS];
+    const [{ clock }, { perMinute, members }] = [deps, CHAT_LIMITS];
     this.limits = {
       pairs: new RateLimit(perMinute / 60, perMinute, clock),
       senders: new RateLimit((members * perMinute) / 60, members * perMinute, clock),
-      written: new RateLimit(32 * share, 524_288 * share, clock),
-      read: new RateLimit(16_384 * share, 1_048_576 * share, clock),
+      written: new ClientRateLimit(WRITTEN, clock),
+      read: new ClientRateLimit(READ, clock),
     };
     deps.notifier?.listen(() => void this.poll());
   }
@@ -138,7 +144,7 @@ export class EventStorage {
         this.limits.read.charge(reader.source, countKeys(filter) * KEY_BYTES);
         for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
           this.limits.read.charge(reader.source, stored.bytes);
-          if (matchFilter(filter, stored.event) && (left -= stored.bytes) >= 0)
+          if (matcherOf(stored.event)(filter) && (left -= stored.bytes) >= 0)
             hand(reader, subscription, filter, stored);
         }
       }
@@ -195,11 +201,12 @@ export class EventStorage {
   private deliver(stored: Stored): void {
     const { event } = stored;
     this.last = stored.number;
+    const matches = matcherOf(event);
     const named = event.kind === wrap || isTeam(event) ? valuesOf(event.tags, "p") : [];
     for (const key of new Set(event.kind === wrap ? named : [event.pubkey, ...named])) {
       for (const reader of this.readersOf.get(key) ?? []) {
         for (const [subscription, filters] of reader.subscriptions) {
-          const filter = filters.find((each) => each.kinds?.includes(event.kind) && matchFilter(each, event));
+          const filter = filters.find((each) => each.kinds?.includes(event.kind) && matches(each));
           if (filter !== undefined) hand(reader, subscription, filter, stored);
         }
       }

@@ -3,6 +3,7 @@ import { sql, type ExpressionBuilder, type Kysely } from "kysely";
 import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/nostr/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
+import type { Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
 import { createMissing } from "../../../runtime/sql/openEngine";
@@ -11,6 +12,8 @@ import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 const DAY_MS = 86_400_000;
 /** Maximum number of events returned for one filter. */
 const MAX_ROWS = 100;
+/** Length in hex digits of the hash of a network or a client. */
+const HASH_DIGITS = 16;
 
 interface Row {
   /** Sequence number, in order of arrival. */
@@ -21,7 +24,10 @@ interface Row {
   owner: string;
   /** Authenticated key of the connection that wrote the event. */
   sender: string;
-  /** Keyed hash of that connection's IP address. Accounts are free, so storage quotas also apply per network. */
+  /**
+   * Keyed hashes of that connection's network and of its client, concatenated. Accounts are free and tokens are cheap,
+   * so storage is divided between networks first, and then between the clients of a network.
+   */
   network: string;
   /** A set's `d` tag, a profile's `i` tag, or empty. */
   slot: string;
@@ -182,7 +188,7 @@ export class EventStore {
    * - `full`: the recipient's quota for messages from unknown senders is used up.
    */
   write(
-    { key: sender, source }: Record<"key" | "source", string>,
+    { key: sender, source }: { readonly key: string; readonly source: Pick<Client, "id" | "address"> },
     event: NostrEvent,
   ): Promise<"stored" | "known" | "old" | "full"> {
     const json = JSON.stringify(event);
@@ -190,7 +196,7 @@ export class EventStore {
     const slot = (slotTag && tagOf(event, slotTag)) ?? "";
     const row = {
       ...{ id: event.id, kind: BigInt(event.kind), sender, slot, json, bytes: BigInt(Buffer.byteLength(json)) },
-      network: createHmac("sha256", this.salt).update(subscriberOf(source)).digest("hex").slice(0, 16),
+      network: this.hash(subscriberOf(source.address)) + this.hash(source.id),
       owner: event.kind === CHAT_KINDS.wrap ? (tagOf(event, "p") as string) : event.pubkey,
       marks: slotTag === "d" ? JSON.stringify(valuesOf(event.tags, slot === FRIENDS ? "friend" : "p")) : "",
       ...{ created_at: BigInt(event.created_at), received_at: BigInt(this.clock.now()) },
@@ -212,24 +218,35 @@ export class EventStore {
 
   /**
    * Deletes expired events. If the remaining events that can expire exceed `maxBytes`, it then deletes those of the
-   * networks that stored the most, until the rest fits.
+   * largest client in the largest network, again and again, until the rest fits.
    */
   async sweep(maxBytes: number): Promise<void> {
     const expiring = this.db.deleteFrom("nostr_events").where(canExpire);
     await expiring.where("received_at", "<=", this.expiry()).execute();
-    const networks = await this.db
+    const clients = await this.db
       .selectFrom("nostr_events")
       .select(["network", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
       .where(canExpire)
       .groupBy("network")
-      .orderBy("sum", "desc")
+      .orderBy("sum")
       .execute();
-    let excess = networks.reduce((all, { sum }) => all + sum, 0n) - BigInt(maxBytes);
-    for (const { network, sum } of networks) {
+    // A client's rank is the size that its network has once all of its larger clients are deleted.
+    const sizes = new Map<string, bigint>();
+    const ranked = clients.map((client) => {
+      const rank = (sizes.get(networkOf(client)) ?? 0n) + client.sum;
+      sizes.set(networkOf(client), rank);
+      return { ...client, rank };
+    });
+    let excess = clients.reduce((all, { sum }) => all + sum, 0n) - BigInt(maxBytes);
+    for (const { network, sum } of ranked.sort((a, b) => Number(b.rank - a.rank))) {
       if (excess <= 0n) break;
       await expiring.where("network", "=", network).execute();
       excess -= sum;
     }
+  }
+
+  private hash(text: string): string {
+    return createHmac("sha256", this.salt).update(text).digest("hex").slice(0, HASH_DIGITS);
   }
 
   private expiry(): bigint {
@@ -239,7 +256,7 @@ export class EventStore {
   /**
    * Chooses the message to evict when a recipient's quota is full. Friends and unknown senders have separate quotas. It
    * evicts the oldest message of the sender that has the most messages in the quota, and unknown senders are also
-   * counted by network. Returns `full` if no message can be evicted.
+   * counted by network, within which the client with the most messages loses one. Returns `full` if no message can be evicted.
    */
   private async crowdedOut(tx: Db, { owner, sender, network }: Omit<Row, "number">): Promise<bigint[] | "full"> {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
@@ -255,17 +272,20 @@ export class EventStore {
     const share = existing.filter((each) => peers.includes(each.sender));
     if (share.length < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
     // Start at 1.5, so that the new message counts and a tie goes against its sender.
-    const counts = new Map([sender, network].map((name) => [name, 1.5]));
-    const namesOf = (each: (typeof share)[number]) => (isKnown ? [each.sender] : [each.sender, each.network]);
+    const counts = new Map([sender, network, networkOf({ network })].map((name) => [name, 1.5]));
+    type Message = (typeof share)[number];
+    const namesOf = (each: Message) => (isKnown ? [each.sender] : [each.sender, each.network, networkOf(each)]);
     for (const name of share.flatMap(namesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
-    const weightOf = (each: (typeof share)[number]) => Math.max(...namesOf(each).map((name) => counts.get(name) ?? 0));
-    const heaviest = share.reduce((heaviestSoFar, each) =>
-      weightOf(each) > weightOf(heaviestSoFar) ? each : heaviestSoFar,
+    const weightOf = (each: Message) => Math.max(...namesOf(each).map((name) => counts.get(name) ?? 0));
+    const ofClient = (each: Message) => (isKnown ? 0 : (counts.get(each.network) ?? 0));
+    const heaviest = share.reduce((soFar, each) =>
+      (weightOf(each) - weightOf(soFar) || ofClient(each) - ofClient(soFar)) > 0 ? each : soFar,
     );
     return weightOf(heaviest) > 1 ? [heaviest.number] : "full";
   }
 }
 
+const networkOf = ({ network }: Pick<Row, "network">): string => network.slice(0, HASH_DIGITS);
 const slotsOf = (kind: number, filter: EventFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
 const orderOf = ({ before }: EventFilter) => (before === undefined ? "created_at" : "number");
 

@@ -18,7 +18,7 @@ export async function openEventStorage(
   try {
     const store = await EventStore.open(engine, clock);
     const deps = { store, clock, hasAccount, onError, realm: config, notifier: engine.notifier };
-    const storage = new EventStorage({ ...deps, connectionsPerIp: config.connectionsPerIp }, await store.lastNumber());
+    const storage = new EventStorage(deps, await store.lastNumber());
     const sweep = (): Promise<void> => store.sweep(config.messageMegabytes * 1_000_000).catch(onError);
     let swept = sweep();
     const timer = setInterval(() => (swept = swept.then(sweep)), SWEEP_MS).unref();

@@ -6,6 +6,7 @@ import {
   type WaitingPlayers,
   type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
+import type { Client } from "../../../runtime/http/client";
 import type { Clock } from "../../../runtime/ports";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
@@ -24,18 +25,18 @@ export interface QueuedPlayer {
   readonly ticket: MatchmakingTicket;
   /** The player's address, in lower case. */
   readonly owner: string;
-  /** The key under which the player's IP address is rate-limited (see `clientIp`). */
-  readonly source: string;
+  /** The client whose limits the lobby's requests for this player count against. */
+  readonly source: Client;
   readonly rating: number;
 }
 
 interface LobbyPorts {
   readonly clock: Pick<Clock, "monotonic">;
   send(client: number, message: FromLobby): void;
-  /** Reads a session. The request counts against the rate limit of the IP address `source`. */
-  session(index: number, source: string): Promise<L2Session | undefined>;
-  /** Reads layer 1's time in Unix seconds. The request counts against the rate limit of the IP address `source`. */
-  chainTime(source: string): Promise<bigint>;
+  /** Reads a session. The request counts against the limits of `source`. */
+  session(index: number, source: Client): Promise<L2Session | undefined>;
+  /** Reads layer 1's time in Unix seconds. The request counts against the limits of `source`. */
+  chainTime(source: Client): Promise<bigint>;
   /** Returns a random non-negative integer below `bound`. */
   draw(bound: number): number;
 }

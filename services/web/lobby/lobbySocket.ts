@@ -6,10 +6,10 @@ import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
-import { ipWithin, fetchFor } from "../../../runtime/http/clientIp";
-import type { Client } from "../../../runtime/http/client";
+import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
+import { ClientRateLimit } from "../../../runtime/http/clientLimits";
+import { fetchFor } from "../../../runtime/http/fetchFor";
 import { parseRequest } from "../../../runtime/http/httpError";
-import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer } from "../../../runtime/http/socketServer";
 import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
@@ -25,8 +25,8 @@ const STEP_MS = 200;
 /** Time for which a socket may stay connected without a matchmaking ticket. */
 const IDLE_MS = 15_000;
 const MAX_BYTES = 2_048;
-/** Rate limit per IP address, as messages per second and burst size. */
-const RATE = [10, 300] as const;
+/** Rate limit on messages. Finding a table takes three. */
+const RATE = { perSecond: 5, burst: 150, clientsPerAddress: 6 } as const;
 /**
  * Maximum number of rows in the list of waiting players. Anyone can add rows by choosing new table settings, so only
  * the rows with the most players are returned.
@@ -53,7 +53,7 @@ const message = z.discriminatedUnion("type", [
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
-type Upstreams = Pick<WebConfig, "sequencer" | "indexer">;
+type Upstreams = Pick<WebConfig, "sequencer" | "ownsSequencer" | "indexer">;
 type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /**
@@ -64,13 +64,12 @@ export function addLobby(
   config: Upstreams & Pick<WebConfig, "proxies">,
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
-  const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
+  const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
   const send = (client: number, response: FromLobby): void => sockets.send([client], JSON.stringify(response));
-  const session = (index: number, source: string) =>
-    new SequencerApi(config.sequencer, fetchFor(ipWithin(source))).session(index);
-  const chainTime = (source: string) => readChainTime(app, source, clock);
+  const session = (index: number, source: Client) => sequencerFor(config, source).session(index);
+  const chainTime = (source: Client) => readChainTime(app, source, clock);
   const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
-  const received = async (client: number, { address: source }: Client, text: string): Promise<void> => {
+  const received = async (client: number, source: Client, text: string): Promise<void> => {
     if (!rate.allows(source)) throw new RangeError("too many messages");
     const given = message.parse(JSON.parse(text));
     if (given.type === "seated") return lobby.seated(client, given.session);
@@ -115,14 +114,17 @@ export function addLobby(
   });
 }
 
+const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
+  new SequencerApi(sequencer, fetchFor(ownsSequencer ? source : anonymousClient(source.ip)));
+
 /**
  * Reads layer 1's time from this site's `/rpc` route, where the players read it too. If the chain does not respond, the
  * server's clock is the best estimate.
  */
-async function readChainTime(app: FastifyInstance, source: string, clock: Pick<Clock, "now">): Promise<bigint> {
+async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<Clock, "now">): Promise<bigint> {
   const fetcher: Fetch = async (url, { body = "" }) => {
-    const headers = { "content-type": "application/json" };
-    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: ipWithin(source) });
+    const headers = { "content-type": "application/json", ...headersFor(source) };
+    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: source.ip });
     return new Response(response.body, { status: response.statusCode });
   };
   return after({ origin: "", fetcher }, 0).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
@@ -133,17 +135,14 @@ async function readChainTime(app: FastifyInstance, source: string, clock: Pick<C
  * pay the wager. Throws if the sequencer is unavailable.
  */
 async function check(
-  { sequencer, indexer }: Upstreams,
-  source: string,
+  upstreams: Upstreams,
+  source: Client,
   challenge: string,
   { ticket, account, signature }: Extract<ToLobby, { type: "ticket" }>,
   nowSeconds: number,
 ): Promise<QueuedPlayer | MatchmakingError> {
-  const [signer, fetcher] = [
-    SIGNATURES.recover(hashMessage(ticketMessage(challenge, ticket)), signature),
-    fetchFor(ipWithin(source)),
-  ];
-  const holder = await new SequencerApi(sequencer, fetcher).account(account);
+  const signer = SIGNATURES.recover(hashMessage(ticketMessage(challenge, ticket)), signature);
+  const holder = await sequencerFor(upstreams, source).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);
   if (holder === undefined || key === undefined || ticket.players?.includes(holder.owner) === false) return "FORGED";
   if (key.expiry <= nowSeconds || (key.gameId !== 0n && key.gameId !== BigInt(ticket.gameId))) return "FORGED";
@@ -151,7 +150,8 @@ async function check(
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";
   const { owner } = holder;
-  const player = await ask<Player>({ origin: indexer, fetcher }, `/api/players/${owner}`).catch(() => undefined);
+  const indexer = { origin: upstreams.indexer, fetcher: fetchFor(source) };
+  const player = await ask<Player>(indexer, `/api/players/${owner}`).catch(() => undefined);
   const rating = player?.ratings?.find(({ gameId }) => gameId === ticket.gameId)?.rating ?? FIRST_RATING;
   return { ticket, owner, source, rating };
 }

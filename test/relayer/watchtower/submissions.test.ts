@@ -193,7 +193,7 @@ describe("watchtower submissions", () => {
     const from = async (remoteAddress: string): Promise<number> =>
       (await api.inject({ method: "POST", url: "/channels", payload: {}, remoteAddress })).statusCode;
     for (let host = 1; host <= 40; host++) expect(await from(`2001:db8:0:1::${host}`)).to.equal(400);
-    expect([await from("2001:db8:0:1::41"), await from("2001:db8:0:2::1")]).to.deep.equal([429, 400]);
+    expect([await from("2001:db8:0:1::41"), await from("2001:db8:0:100::1")]).to.deep.equal([429, 400]);
   });
 
   it("limits each address apart, and remembers only so many", () => {

@@ -6,6 +6,19 @@ import fastify from "fastify";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 
 describe("errors of routes", () => {
+  it("include a JSON body that is nested too deeply, which no handler sees", async () => {
+    const [app, entries] = [fastify(), [] as unknown[]];
+    registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
+    app.post("/", async ({ body }) => JSON.stringify(body));
+    const post = async (open: string, close: string, depth: number) => {
+      const payload = `${open.repeat(depth)}1${close.repeat(depth)}`;
+      return (await app.inject({ method: "POST", url: "/", headers: { "content-type": "application/json" }, payload }))
+        .statusCode;
+    };
+    const statuses = [await post("[", "]", 32), await post("[", "]", 100_000), await post('{"a":', "}", 100_000)];
+    expect([statuses, entries]).to.deep.equal([[200, 400, 400], []]);
+  });
+
   for (const [name, leaves, logged] of [
     ["AbortError", true, 0],
     ["AbortError", false, 1],

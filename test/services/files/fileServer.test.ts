@@ -7,6 +7,7 @@ import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
 import { MAX_BYTES, jsonFile } from "../../../protocol/apps/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
+import { anonymousClient } from "../../../runtime/http/client";
 import { Allowance } from "../../../services/files/allowance";
 import { buildFiles } from "../../../services/files/filesApi";
 import { GRACE_MS } from "../../../services/files/pinning/space";
@@ -375,16 +376,19 @@ describe("A host", () => {
     expect(status).to.equal(431);
   });
 
-  it("bounds the memory of one client's uploads, and leaves a part to each client's first small one", async () => {
-    const allowance = new Allowance(50, { monotonic: () => 0 });
-    for (const client of "abcd") void allowance.uploading(client, 2 ** 26, () => new Promise(() => undefined));
-    const tried = [
-      ["a", 2 ** 25],
-      ["e", 2 ** 25],
-      ["e", 2 ** 22],
-      ["e", 2 ** 22],
-    ] as const;
-    const codes = tried.map(([client, size]) => codeOf(allowance.uploading(client, size, async () => undefined)));
-    expect(await Promise.all(codes)).to.deep.equal(["BUSY", "BUSY", "OK", "BUSY"]);
+  it("bounds the memory of uploads, and makes room for those of another address", async () => {
+    const [allowance, interrupted] = [new Allowance(50, { monotonic: () => 0 }), [] as string[]];
+    const upload = (ip: string, size: number, done = Promise.resolve()) =>
+      codeOf(
+        allowance.uploading(
+          anonymousClient(ip),
+          size,
+          () => done,
+          () => interrupted.push(ip),
+        ),
+      );
+    for (const ip of "abcdef") void upload(ip, 2 ** 26, new Promise(() => undefined));
+    expect([await upload("a", 1), await upload("g", 2 ** 26), interrupted]).to.deep.equal(["BUSY", "BUSY", []]);
+    expect([await upload("g", 2 ** 25), interrupted]).to.deep.equal(["OK", ["a"]]);
   });
 });

@@ -12,9 +12,9 @@ describe("The index's stream", () => {
   it("pays for its bytes, and waits while its client is in debt", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const changes = new Changes();
-    // The first 200 cost 20 requests, twice what a client may use at once.
+    // The first 200 cost 60 requests, twice what a client may use at once.
     for (let at = 0; at < 201; at++)
-      changes.rows.events.push([eventKey(1, 255, 1, at), LAYER2, "Transfer", "0x", `"${"x".repeat(5_000)}"`]);
+      changes.rows.events.push([eventKey(1, 255, 1, at), LAYER2, "Transfer", "0x", `"${"x".repeat(15_000)}"`]);
     await store.write((inner) => changes.write(inner));
     let elapsedMs = 0;
     const settings: Partial<IndexerConfig> = { chains: [], proxies: ["127.0.0.1"], requestsPerSecond: 1, pollMs: 10 };
@@ -51,7 +51,7 @@ describe("The index's stream", () => {
       // Each of these is served in a later round, after the first listener's turn.
       for (const client of ["10.0.0.2", "10.0.0.3"]) await (await listen(client))(200);
       expect(hasAll).to.equal(false);
-      elapsedMs = 20_000;
+      elapsedMs = 60_000;
       await rest;
     } finally {
       await app.close();

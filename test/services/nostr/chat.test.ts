@@ -86,11 +86,17 @@ describe("Friends and chat", function () {
     let [now, count] = [0, 0];
     const store = await EventStore.open(engine, { now: () => now });
     const ann = await player();
-    const write = (from: string, source = from) =>
-      store.write({ key: from, source }, { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from });
+    const write = (from: string, address = from, id = address) =>
+      store.write(
+        { key: from, source: { id, address } },
+        { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from },
+      );
     const kept = async (from: string) =>
       (await engine.db.selectFrom("nostr_events").select("id").where("sender", "=", from).execute()).length;
-    await store.write({ key: ann.key, source: "home" }, ann.chat.lists.listEvent("friends", [vector.from]));
+    await store.write(
+      { key: ann.key, source: { id: "home", address: "home" } },
+      ann.chat.lists.listEvent("friends", [vector.from]),
+    );
     for (const from of [vector.from, vector.from, "honest"]) await write(from);
     for (let sent = 0; sent < 110; sent++) await write("flood");
     expect(await kept("flood")).to.equal(99);
@@ -105,6 +111,17 @@ describe("Friends and chat", function () {
     for (const from of ["flood", "second", "third", "fourth"]) await write(from, "flood");
     await store.sweep(3 * JSON.stringify(vector.wrap).length - 3 * vector.wrap.content.length);
     expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 2, 0]);
+  });
+
+  it("deletes the messages of a client that floods it, and not those of its neighbors [NOSTR-9]", async () => {
+    const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
+    const store = await EventStore.open(engine, { now: () => 0 });
+    const write = (key: string, id: string) =>
+      store.write({ key, source: { id, address: "school" } }, { ...vector.wrap, id: key, tags: [["p", vector.key]] });
+    await write("pupil", "client:1");
+    for (let sent = 0; sent < 110; sent++) await write(`account ${sent}`, "client:2");
+    await store.sweep(10_000);
+    expect(await engine.db.selectFrom("nostr_events").select("sender").execute()).to.deep.equal([{ sender: "pupil" }]);
   });
 
   it("drops a forged sender, and a stranger's message into a friend's conversation [NOSTR-10]", async () => {

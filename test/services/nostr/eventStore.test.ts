@@ -9,6 +9,7 @@ import {
   type KyselyPlugin,
 } from "kysely";
 import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/nostr/chat";
+import { anonymousClient } from "../../../runtime/http/client";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { EventStorage, STORED_KINDS } from "../../../services/nostr/storage/eventStorage";
@@ -149,14 +150,14 @@ for (const database of ["sqlite", "postgres"] as const) {
       for (const kind of STORED_KINDS) {
         const event = { id: `new-${kind}`, kind, pubkey: "key9", created_at: 2 ** 31, tags, content: "", sig: "" };
         await expectBoundedQueries(`kind ${kind}`, async () =>
-          expect(await store.write({ key: "key9", source: "192.0.2.1" }, event)).to.equal("stored"),
+          expect(await store.write({ key: "key9", source: anonymousClient("192.0.2.1") }, event)).to.equal("stored"),
         );
       }
     });
 
     const newStorage = (): EventStorage => {
       const clock = { now: () => NOW_MS, monotonic: () => 0 };
-      const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerIp: 1 };
+      const deps = { store, clock, realm: { chainId: 1, rollup: "" } };
       return new EventStorage({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
     };
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
@@ -165,10 +166,15 @@ for (const database of ["sqlite", "postgres"] as const) {
       it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
         const storage = newStorage();
         const lastRejection = async (keys: number) => {
-          const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
+          const reader = {
+            key: READER,
+            source: anonymousClient(`${keys}`),
+            subscriptions: new Map(),
+            send: () => undefined,
+          };
           const filter: EventFilter = { kinds: [CHAT_KINDS.set] };
           filter[field] = names(keys);
-          for (let request = 0; request < 20; request++) await storage.read(reader, "a", [filter]);
+          for (let request = 0; request < 70; request++) await storage.read(reader, "a", [filter]);
           return storage.read(reader, "a", [filter]);
         };
         expect(await lastRejection(1)).to.equal(undefined);
@@ -176,10 +182,15 @@ for (const database of ["sqlite", "postgres"] as const) {
       });
     }
 
-    it("stops looking up friends for an address that has used up its read limit", async () => {
+    it("stops looking up friends for a client that has used up its read limit", async () => {
       const storage = newStorage();
       let replies = 0;
-      const reader = { key: READER, source: "flood", subscriptions: new Map(), send: () => void replies++ };
+      const reader = {
+        key: READER,
+        source: anonymousClient("flood"),
+        subscriptions: new Map(),
+        send: () => void replies++,
+      };
       const repliesToLookup = async (): Promise<number> => {
         const before = replies;
         await storage.watch(reader, names(100));

@@ -1,17 +1,25 @@
 import { EventEmitter, once } from "node:events";
 import { expect } from "chai";
+import { matchFilter, type Filter } from "nostr-tools/filter";
 import { decrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, generateSecretKey, getPublicKey } from "nostr-tools/pure";
+import { CHAT_KINDS } from "../../../protocol/nostr/chat";
 import { KINDS } from "../../../protocol/nostr/nostr";
+import { anonymousClient } from "../../../runtime/http/client";
+import { matcherOf } from "../../../services/nostr/filters";
+import { nostrSettings } from "../../../services/nostr/nostrConfig";
 import { Figure, Presence } from "../../../services/nostr/presence";
-import { NostrRelay } from "../../../services/nostr/relay";
+import { NostrRelay, type RelaySettings } from "../../../services/nostr/relay";
 import vector from "../../vectors/rustNostr.json";
 
 describe("The relay", () => {
   let relay: NostrRelay;
-  beforeEach(() => (relay = new NostrRelay(8, { monotonic: () => 0 })));
+  const start = (settings: Partial<RelaySettings> = {}) =>
+    (relay = new NostrRelay({ ...nostrSettings.parse({}), requiresToken: false, ...settings }, { monotonic: () => 0 }));
+  beforeEach(() => start());
 
-  function connect(source = "one", names = ["play.example"]) {
+  function connect(ip = "one", token?: string) {
+    const [source, names] = [{ ...anonymousClient(ip), ...(token && { id: token, token }) }, ["play.example"]];
     const secret = generateSecretKey();
     const got: unknown[][] = [];
     const state = { isDropped: false };
@@ -25,8 +33,8 @@ describe("The relay", () => {
     return { key: getPublicKey(secret), got, state, ask, sign, proof };
   }
 
-  function join(source?: string) {
-    const client = connect(source);
+  function join(ip?: string, token?: string) {
+    const client = connect(ip, token);
     client.ask("AUTH", client.proof());
     client.ask("REQ", "all", {});
     return client;
@@ -62,7 +70,7 @@ describe("The relay", () => {
     expect(events).to.deep.equal([[["EVENT", "all", JSON.parse(JSON.stringify(event))]], []]);
   });
 
-  it("limits the questions of one address, and none of the answers to them [NOSTR-6]", () => {
+  it("limits the questions of one client, and none of the answers to them [NOSTR-6]", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
@@ -78,9 +86,57 @@ describe("The relay", () => {
     expect(host.state.isDropped).to.equal(false);
   });
 
+  it("requires a client token for chat, but not for listening or for a key server [NOSTR-13]", () => {
+    start({ requiresToken: true });
+    const [anonymous, holder] = [join(), join("one", "client:1")];
+    const verdictOf = (from: typeof holder, to: typeof holder, kind: number) =>
+      verdict(from.ask("EVENT", from.sign(kind, { p: to.key })));
+    expect(verdictOf(holder, anonymous, KINDS.chat)).to.equal(true);
+    for (const kind of [KINDS.chat, CHAT_KINDS.table, CHAT_KINDS.wrap, CHAT_KINDS.profile]) {
+      expect(verdictOf(anonymous, holder, kind)).to.equal("restricted");
+      expect(anonymous.got.at(-1)?.[3]).to.contain("client token");
+    }
+    for (const kind of [KINDS.question, KINDS.response]) expect(verdictOf(anonymous, holder, kind)).to.equal(true);
+  });
+
+  it("lets a client reach a recipient whom its neighbor has flooded", () => {
+    const [teacher, flooder, pupil] = [join("home"), join("school", "client:1"), join("school", "client:2")];
+    const line = flooder.sign(KINDS.chat, { p: teacher.key });
+    for (let count = 0; count < 100; count++) flooder.ask("EVENT", line);
+    const verdicts = [flooder.ask("EVENT", line), pupil.ask("EVENT", pupil.sign(KINDS.chat, { p: teacher.key }))];
+    expect(verdicts.map(verdict)).to.deep.equal(["rate-limited", true]);
+  });
+
+  it("makes room in a full world for a visitor from another address", () => {
+    start({ visitors: 3 });
+    const visitors = ["a", "a", "a", "a", "b"].map((ip) => join(ip));
+    for (const { ask } of visitors) ask("POSE", [0, 0, 0, 0]);
+    expect(visitors.map(({ state }) => state.isDropped)).to.deep.equal([false, false, true, true, false]);
+  });
+
+  it("closes a subscription whose filters it does not support, or that would take long to match [NOSTR-14]", () => {
+    const { ask } = join();
+    const reasonOf = (...filters: object[]) => {
+      const [type, name, reason] = ask("REQ", "x", ...filters);
+      return `${type} ${name} ${`${reason}`.split(":")[0]}`;
+    };
+    for (const filter of [{ kinds: [1], search: "dice" }, { "#p": 1 }])
+      expect(reasonOf(filter)).to.equal("CLOSED x unsupported");
+    const emptyLists = Object.fromEntries(Array.from({ length: 401 }, (_, at) => [`#${at}`, []]));
+    for (const filters of [Array<object>(11).fill({}), [{ "#x": Array(401).fill("") }], [emptyLists]])
+      expect(reasonOf(...filters)).to.equal("CLOSED x restricted");
+  });
+
+  it("matches filters as nostr-tools does", () => {
+    const event = connect().sign(20_000, { p: "a", e: "b" });
+    const fields: Filter[] = [{}, { "#p": ["a", "c"] }, { "#p": ["b"] }, { "#e": [] }, { "#x": ["a"] }, { kinds: [1] }];
+    for (const filter of fields.flatMap((one) => [...fields, { since: 2 }].map((other) => ({ ...one, ...other }))))
+      expect(matcherOf(event)(filter), JSON.stringify(filter)).to.equal(matchFilter(filter, event));
+  });
+
   it("answers nonsense with a notice, and ends a flood", () => {
     const { ask, state } = join();
-    for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", "x", { "#p": 1 }], []])
+    for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", 1], []])
       expect(ask(...frame)[0]).to.equal("NOTICE");
     for (let count = 0; count < 400; count++) ask("POSE", [0, 0, 0, 0]);
     expect(state.isDropped).to.equal(true);

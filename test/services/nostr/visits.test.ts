@@ -166,14 +166,14 @@ describe("A visit of the world", () => {
       expect((await fetch(`${origin}/nostr${path}`)).headers.get("access-control-allow-origin")).to.equal("*");
   });
 
-  it("is one of eight connections of its address, and sends at most 2 KiB a frame", async () => {
+  it("is one of 32 connections of its client, and sends at most 2 KiB a frame", async () => {
     const open = async (address: string) => {
       const socket = keep(new WebSocket(`${origin}/nostr`, { headers: { "x-forwarded-for": address } }));
       const [first] = (await Promise.race([once(socket, "message"), once(socket, "close")])) as unknown[];
       return { socket, isTaken: typeof first !== "number" };
     };
-    const nine = await Promise.all(Array.from({ length: 9 }, () => open("192.0.2.1")));
-    expect(nine.filter(({ isTaken }) => isTaken)).to.have.length(8);
+    const all = await Promise.all(Array.from({ length: 33 }, () => open("192.0.2.1")));
+    expect(all.filter(({ isTaken }) => isTaken)).to.have.length(32);
     const { socket, isTaken } = await open("192.0.2.2");
     expect(isTaken).to.equal(true);
     socket.send("x".repeat(2_049));
@@ -183,11 +183,11 @@ describe("A visit of the world", () => {
   it("holds a ticket that is on layer 1 or on layer 2, and is not refused for a silent chain", async () => {
     const app = keep(createHttpApi([], console));
     const owner = holder.address.toLowerCase();
-    app.post<{ Body: { params: [{ data: string }] } }>("/rpc", async ({ body }) => {
+    app.post<{ Body: { id: number; params: [{ data: string }] } }>("/rpc", async ({ body }) => {
       const [, id] = GAME_ASSETS.decodeFunctionData("balanceOf", body.params[0].data);
       return id === 9n
-        ? { error: {} }
-        : { result: GAME_ASSETS.dynamic.encodeFunctionResult("balanceOf", [id === 1n ? 1 : 0]) };
+        ? { id: body.id, error: {} }
+        : { id: body.id, result: GAME_ASSETS.dynamic.encodeFunctionResult("balanceOf", [id === 1n ? 1 : 0]) };
     });
     const account = { index: 5, kind: "Account", owner, nonce: "0", keys: [], balances: [] };
     app.get(`/rollup/owners/${owner}/accounts`, async () => ({ accounts: [account] }));
@@ -196,8 +196,9 @@ describe("A visit of the world", () => {
       return { leaves: [{ index: next, kind: "Item", account: 5, id: `${next}`, amount: `${next % 2}` }], next };
     });
     const sequencer = await app.listen({ host: "127.0.0.1", port: 0 });
-    const { holds } = holdingsAt({ ...REALM, sequencer, rpcUrl: `${sequencer}/rpc` });
-    const responses = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item).catch(() => "silent"));
+    const visitorRpc = { urls: [`${sequencer}/rpc`], totalCallsPerSecond: 200 };
+    const { holds } = holdingsAt({ ...REALM, sequencer, visitorRpc }, { monotonic: () => 0 });
+    const responses = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item, undefined).catch(() => "silent"));
     expect(await Promise.all(responses)).to.deep.equal([true, false, true, false, "silent"]);
   });
 });

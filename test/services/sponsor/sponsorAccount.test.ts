@@ -5,6 +5,7 @@ import { ethers } from "hardhat";
 import type { ChainConfig } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
 import type { VerifiedBlock } from "../../../runtime/ports";
+import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import { SponsorAccount } from "../../../services/sponsor/sponsorAccount";
@@ -31,6 +32,7 @@ describe("The sponsor's account", () => {
       ...{ store, clock, rollup: { chainId: chain.chainId, rollup: ZeroAddress } },
       txManager: new SimpleTxManager({ ...chain, signer, clock, store: store.transactions, fees: chain }),
       reader: { estimateGas: async () => 21_000n, finalized },
+      visitors: VisitorRpc.of("sponsor", { urls: [], totalCallsPerSecond: 0 }, clock),
     });
     const fork = await takeSnapshot();
     await account.send("advance", { to, data: "0x", value: 7n }, signal);

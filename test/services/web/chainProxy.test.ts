@@ -1,6 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
+import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../../runtime/chain/endpoints/visitorRpc";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { createLog } from "../../../runtime/log/log";
 import { CallLimits } from "../../../services/web/callLimits";
@@ -98,11 +99,11 @@ describe("The pages' proxy of a chain", () => {
     expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);
   });
 
-  it("limits all visitors together, and keeps half for those who ask for little [WEB-4]", async () => {
-    const many = Array<Asked>(50).fill(["eth_estimateGas"]);
-    const statuses: number[] = [];
-    for (const visitor of [1, 1, 2, 2, 3, 3, 4, 5, 6, 7]) statuses.push((await post(many, visitor)).statusCode);
-    expect(statuses).to.deep.equal([200, 200, 200, 200, 200, 429, 200, 200, 200, 429]);
-    expect(asked).to.equal(400);
+  it("limits all visitors together, and still serves a newcomer after 25 addresses took all they could [WEB-4]", async () => {
+    const some = Array<Asked>(5).fill(["eth_estimateGas"]);
+    const statuses = new Set<number>();
+    for (let at = 0; at < 200; at++) statuses.add((await post(some, at % 25)).statusCode);
+    expect([[...statuses], (await post(some, 99)).statusCode]).to.deep.equal([[200, 429], 200]);
+    expect(asked).to.be.at.most((20 * RPC_BURST_SECONDS * RPC_PERCENT.web) / 100);
   });
 });

@@ -75,7 +75,7 @@ describe("A forwarded answer", () => {
     const responses = [
       ...types.map((type) => [200, { "content-type": type }] as const),
       [404, {}] as const,
-      ...[206, 301, 302, 307, 401, 407, 999].map((status) => [status, { ...JSON_TYPE, location: "/" }] as const),
+      ...[206, 301, 302, 307, 407, 999].map((status) => [status, { ...JSON_TYPE, location: "/" }] as const),
     ];
     for (const [given, headers] of responses) {
       const { status, body } = await passed(given, headers);
@@ -103,6 +103,13 @@ describe("A forwarded answer", () => {
       "content-disposition": 'attachment; filename="events.csv"',
     });
     expect((await passed(200, csv, "/api/wallet.exe")).headers["content-disposition"]).to.contain('"response.csv"');
+  });
+
+  it("can demand a token, but never makes a browser prompt for a password", async () => {
+    const allowed = { "access-control-allow-headers": "*, authorization" };
+    const { status, headers } = await passed(401, { ...JSON_TYPE, ...allowed, "www-authenticate": "Basic" });
+    expect(status).to.equal(401);
+    expect(headers).to.include(allowed).and.not.to.have.property("www-authenticate");
   });
 
   it("is streamed, and ends at the server when its reader leaves", async () => {

@@ -5,6 +5,7 @@ import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
 import { SIT_MS, START_SECONDS, type FromLobby, type MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { anonymousClient } from "../../../runtime/http/client";
 import { systemClock } from "../../../runtime/systemClock";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import { grantGameKey } from "../../../sdk/site/gameKey";
@@ -47,7 +48,7 @@ describe("The lobby", () => {
     lobby.add(client, {
       ticket: { ...TICKET, ...settings },
       owner: `p${client}`,
-      source: `a${client}`,
+      source: anonymousClient("192.0.2.1"),
       rating: 1_500,
       ...more,
     });
@@ -66,7 +67,7 @@ describe("The lobby", () => {
     return lobby.step();
   };
 
-  it("makes 50 tables of 100 wishes, with nobody twice", async () => {
+  it("makes 50 tables of 100 wishes from one address, with nobody twice", async () => {
     for (let client = 0; client < 100; client++) ticket(client);
     await Promise.all([lobby.step(), lobby.step()]);
     expect([tables().length, new Set(tables().join(" ").split(" ")).size]).to.deep.equal([50, 100]);

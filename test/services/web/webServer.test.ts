@@ -4,8 +4,10 @@ import { connect, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
+import { TOKEN_COOKIE } from "../../../protocol/api/tokens";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
 import { trustedProxies } from "../../../runtime/config/trustedProxies";
+import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { buildWeb } from "../../../services/web/webServer";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
@@ -23,7 +25,7 @@ async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: st
   app.post<{ Body: Record<string, unknown> }>("/", async ({ body }) =>
     Array.isArray(body) ? body.map(respond) : respond(body),
   );
-  app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
+  app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], headers, body }));
   return { app, url: await app.listen({ host: "127.0.0.1", port: 0 }) };
 }
 
@@ -48,7 +50,7 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, appDirectory: folder, network: () => STARTING },
       ...{ sequencer: url, rpcUrl: url, sponsor: url, indexer: url, files: url, proxies: [] },
-      ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
+      ...{ otherChains: { 5611: url }, callsPerSecond: 1, totalCallsPerSecond: 100 },
     };
     web = await webWith({});
   });
@@ -100,6 +102,25 @@ describe("The server of the pages", () => {
     ]) {
       expect((await web.inject({ url })).statusCode, url).to.be.within(400, 404);
     }
+  });
+
+  it("passes a client's token to the site's own services, and to no other server [WEB-7]", async () => {
+    const tokenSecretFile = join(temporaryFolder("secret-"), "token-secret");
+    const token = new Tokens(loadTokenSecret(tokenSecretFile)).issue("client:1", 60);
+    const seenBy = async (ownsSequencer: boolean, paths: readonly string[]) => {
+      const site = await webWith({ tokenSecretFile, ownsSequencer, keeper: config.indexer });
+      const requests = paths.flatMap((url) => [
+        { url, headers: { authorization: `Bearer ${token}` } },
+        { url, headers: { cookie: `${TOKEN_COOKIE}=${token}` } },
+        { url: `${url}?token=${token}&a=1` },
+      ]);
+      const responses = await Promise.all(requests.map((request) => site.inject(request)));
+      await site.close();
+      expect(responses.map(({ statusCode }) => statusCode).join()).to.match(/^(200,?)+$/);
+      return [...new Set(responses.map(({ body }) => body.split(token).length - 1))];
+    };
+    expect(await seenBy(true, ["/rollup/games", "/api/seen", "/sponsor/names"])).to.deep.equal([1]);
+    expect(await seenBy(false, ["/rollup/games", "/keeper/polls"])).to.deep.equal([0]);
   });
 
   it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
@@ -176,15 +197,15 @@ describe("The server of the pages", () => {
     await endless.stop();
   });
 
-  it("limits requests and tables by the /64 of an IPv6 address", async () => {
+  it("limits requests by the /56 of an IPv6 address", async () => {
     const from = (host: string) => ({ method: "POST", remoteAddress: `2001:db8:0:${host}` }) as const;
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const asked: number[] = [];
     while (asked.at(-1) !== 429 && asked.length < 1_000) {
-      asked.push((await web.inject({ ...from(`1::${asked.length}`), url: "/rpc", payload })).statusCode);
+      asked.push((await web.inject({ ...from(`${asked.length % 100}::1`), url: "/rpc", payload })).statusCode);
     }
     expect(asked.at(-1)).to.equal(429);
-    expect((await web.inject({ ...from("2::1"), url: "/rpc", payload })).statusCode).to.equal(200);
+    expect((await web.inject({ ...from("100::1"), url: "/rpc", payload })).statusCode).to.equal(200);
   });
 
   it("lets a studio's own page use sponsor and lobby, and nothing that it does not need", async () => {

@@ -13,6 +13,7 @@ import { ChatLink } from "../../../sdk/chat/chatLink";
 import { openEventStorage } from "../../../services/nostr/storage/openEventStorage";
 import { nostrSettings } from "../../../services/nostr/nostrConfig";
 import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
+import { NO_RPC } from "./nostrScene";
 
 const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
@@ -22,8 +23,8 @@ const connect = (url: string) => new WebSocket(url);
 /** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
 export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
   const config = {
-    ...{ ...nostrSettings.parse({ connectionsPerIp: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
-    ...{ keyFile: join(folder, "key-server.key"), proxies: [], rpcUrl: NOWHERE, sequencer: NOWHERE },
+    ...{ ...nostrSettings.parse({}), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
+    ...{ keyFile: join(folder, "key-server.key"), proxies: [], visitorRpc: NO_RPC, sequencer: NOWHERE },
   };
   const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];
   const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };

@@ -15,6 +15,7 @@ import { buildWeb } from "../../../services/web/webServer";
 
 export const REALM = { chainId: 97, assets: `0x${"a5".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
+export const NO_RPC = { urls: [NOWHERE], totalCallsPerSecond: 200 };
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
@@ -22,9 +23,9 @@ const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 export async function startTestRelay(folder: string, given: Partial<NostrConfig> = {}, holdings?: Holdings) {
   const config = {
     ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "key-server.key"), proxies: [LOOPBACK.host] },
-    ...{ rpcUrl: NOWHERE, sequencer: NOWHERE, ...given },
+    ...{ visitorRpc: NO_RPC, sequencer: NOWHERE, ...given },
   };
-  const app = createHttpApi(config.proxies, log);
+  const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
   const keyServer = addNostrRelay(app, config, log, holdings && { holdings });
   return { keyServer, origin: await app.listen(LOOPBACK), close: () => app.close() };
 }

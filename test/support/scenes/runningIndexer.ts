@@ -33,6 +33,7 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
   });
   const config: IndexerConfig = {
     ...indexerSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
+    totalCallsPerSecond: 1_000_000,
     ...{ host: "127.0.0.1", port: 0, proxies: [], peers: { static: [], fromRegistry: false }, chains: given },
     ...{ store: { sqlite: join(folder, "indexer.sqlite") }, directory: folder, ...settings },
   };

@@ -1,8 +1,11 @@
 import { verifyTypedData, type TypedDataDomain } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
+import { clientOf } from "../../../../runtime/http/client";
 import { clientIp } from "../../../../runtime/http/clientIp";
-import { HttpError, parseRequest } from "../../../../runtime/http/httpError";
+import { FairRate } from "../../../../runtime/http/fairShare";
+import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
+import { systemClock } from "../../../../runtime/systemClock";
 import type { Shares } from "../quotas/shares";
 import { signedLoan } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
@@ -13,6 +16,11 @@ import type { SubmissionRate } from "./submissionRate";
  */
 const LOAN_COST = 250;
 const MAX_LOAN_BYTES = 1_024;
+/**
+ * Limit for all clients together, as a rate per second and a burst in seconds. Any new key can sign a delegation, so
+ * without it their lookups would use up the RPC calls that players' stakes are read with.
+ */
+const LOOKUPS = [4, 60] as const;
 
 /** Registers the route through which a COS staker delegates part of its layer 2 quota (a `Loan`). */
 export function loanRoutes(
@@ -21,12 +29,14 @@ export function loanRoutes(
   domain: TypedDataDomain,
   rate: SubmissionRate,
 ): void {
+  const lookups = new FairRate(...LOOKUPS, systemClock);
   api.options("/rollup/loans", async (_request, reply) => reply.status(204).send());
 
   api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
     const { signature, ...loan } = parseRequest(signedLoan, request.body);
     rate.require(clientIp(request.ip), LOAN_COST);
     const lender = lenderOf(domain, loan, signature);
+    if (!lookups.allows(clientOf(request))) throw rateLimited();
     await shares.lend(lender, loan);
     return { lender };
   });

@@ -2,10 +2,10 @@ import type { Anchor, Evidence, IndexedMessage } from "../../../../protocol/api/
 import { CHECKPOINT_INTERVAL } from "../../../../protocol/api/indexedMessage";
 import { MAX_BATCH } from "../../../../protocol/crosschain/message";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
-import type { ChainSource } from "../../chainSource";
 import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
 import { chainOf, known, type Indexer } from "../../route";
+import type { VisitorChain } from "../visitorChains";
 import { signaturesOf } from "./signatures";
 
 /** Number of blocks after its announcement by which a new BSC validator set has started voting. */
@@ -15,13 +15,13 @@ const HANDOVER_BLOCKS = 200;
  * Returns the anchor from which a client verifies a chain's state. It consists of the last indexed block and, for a
  * chain with BSC epochs, the epoch block that announced the newest validator set already voting at that block.
  */
-export async function anchorOf({ store, home }: Indexer, chain: ChainSource, signal: AbortSignal): Promise<Anchor> {
+export async function anchorOf({ store, home }: Indexer, chain: VisitorChain): Promise<Anchor> {
   const { chainId, name, epochLength } = chain.config;
   const { block } = known(await store.entity("cursor", chainId), `indexed block of ${name}`);
   const anchor = { chainId, name, gateway: chain.gateway, block, hasRegistry: chain === home };
   if (epochLength === undefined) return anchor;
   const number = Math.max(0, Math.floor((block - Math.min(HANDOVER_BLOCKS, epochLength)) / epochLength) * epochLength);
-  return { ...anchor, votes: { epochLength, number, hash: (await chain.reader.block(BigInt(number), signal)).hash } };
+  return { ...anchor, votes: { epochLength, number, hash: await chain.epochHash(number) } };
 }
 
 /**
@@ -34,8 +34,8 @@ export async function evidenceOf(indexer: Indexer, message: IndexedMessage, sign
   const found = await signaturesOf(indexer, message, signal);
   const signed = found && found.signatures.length >= quorumOf(found.members.length) ? found : undefined;
   // Read the anchor blocks first, so that the data read afterwards reaches at least as far.
-  const source = await anchorOf(indexer, chainOf(indexer, message.source), signal);
-  const target = await anchorOf(indexer, chainOf(indexer, message.target), signal);
+  const source = await anchorOf(indexer, chainOf(indexer, message.source));
+  const target = await anchorOf(indexer, chainOf(indexer, message.target));
   const checkpoint = Math.ceil(seq / CHECKPOINT_INTERVAL) * CHECKPOINT_INTERVAL;
   const signedUpTo = Number(signed?.header.toSeq ?? 0);
   const { accBefore, leaves } = known(

@@ -17,9 +17,9 @@ import { toJson } from "../../../../runtime/json";
 import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
 import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
-import type { ChainSource } from "../../chainSource";
 import { ONLY } from "../../entities";
 import { chainOf, known, type Indexer } from "../../route";
+import type { VisitorChain } from "../visitorChains";
 
 /** Timeout for requests to relayers. An unresponsive relayer delays a diagnosis by this long. */
 const PEER_MS = 2_000;
@@ -147,7 +147,7 @@ export async function publishedHeader(
 }
 
 /** Fetches a transaction's calldata from one RPC endpoint. The result is not verified. */
-export async function inputOf(chain: ChainSource, transaction: string, signal: AbortSignal): Promise<string> {
+export async function inputOf(chain: VisitorChain, transaction: string, signal: AbortSignal): Promise<string> {
   return bytes(
     fields(await chain.ask("eth_getTransactionByHash", [transaction], signal), "transaction").input,
     "input",

@@ -44,7 +44,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: batch },
     output: api.replaySchema,
-    async handler(indexer, { id }, signal) {
+    async handler(indexer, { id }) {
       const { posted, hash } = await batchOf(indexer, id);
       const data = known(
         await indexer.store.entity("replay", replayId(posted.time, hash)),
@@ -53,7 +53,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
       const home = known(indexer.home, "rollup");
       return {
         ...data,
-        anchor: await anchorOf(indexer, home, signal),
+        anchor: await anchorOf(indexer, home),
         rollup: known(home.config.contracts.Rollup, "rollup").address,
       };
     },

@@ -5,7 +5,7 @@ import { POLLS } from "../../../../protocol/abi/polls";
 import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../../../protocol/apps/polls/polls";
 import { revertData } from "../../../../protocol/revertData";
 import { FairQueue } from "../../../../runtime/async/fairQueue";
-import { clientIp } from "../../../../runtime/http/clientIp";
+import { anonymousClient } from "../../../../runtime/http/client";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../../../runtime/ports";
@@ -23,7 +23,7 @@ const CONSENT_CHARACTERS = 132;
 
 const body = z.strictObject({ data: z.string() });
 
-export interface BallotDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
+export interface BallotDeps extends Pick<KeeperDeps, "request" | "visitors" | "txManager" | "clock" | "log"> {
   /** Address of `Polls`. */
   readonly polls: string;
 }
@@ -40,13 +40,15 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
   api.get(KEEPER_PATH, async () => ({ payee: deps.txManager.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
-    const client = clientIp(request.ip);
+    const caller = anonymousClient(request.ip);
+    const client = caller.address;
     const count = waiting.get(client) ?? 0;
     if (count === CLIENT.waiting || !rates.allows(client)) throw rateLimited();
     const call = callOf(deps, parseRequest(body, request.body).data);
     waiting.set(client, count + 1);
     try {
-      await checking.run(client, () => payOf(deps, call, signal));
+      const ask: BallotDeps["request"] = (...rpcCall) => deps.visitors.request(caller, ...rpcCall);
+      await checking.run(client, () => payOf(ask, call, signal));
       const { hash, succeeded } = await sending.run(client, () => send(deps, call, signal));
       if (succeeded) return { hash };
       rates.charge(client, CLIENT.burst + CLIENT.lossSeconds * CLIENT.perSecond);
@@ -96,10 +98,11 @@ function decoded(data: string) {
  * Simulates a call within its gas limit, and returns the amount that it pays the keeper. If the call reverts, it throws
  * an HttpError whose code is the name of the contract's error.
  */
-async function payOf({ request }: BallotDeps, { to, data, gasLimit }: TransactionCall, signal: AbortSignal) {
+async function payOf(request: BallotDeps["request"], { to, data, gasLimit }: TransactionCall, signal: AbortSignal) {
   // Do not simulate as the keeper. If it is a member of the poll, its registration would need no consent.
   const simulated = { from: ZeroAddress, to, data, gas: toQuantity(gasLimit) };
   const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
+    if (error instanceof HttpError) throw error;
     const name = POLLS.errorName(revertData(error) ?? "0x");
     throw name === undefined
       ? new HttpError(503, "RPC_UNAVAILABLE", "The call could not be simulated. Check the call and try again.")
@@ -113,7 +116,7 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
   await txManager.recover(signal);
   // Simulate again, because the previous transaction may have used this ballot's tag or ended the poll.
   const [paid, prices, balance] = await Promise.all([
-    payOf(deps, call, signal),
+    payOf(request, call, signal),
     txManager.prices(signal),
     request("eth_getBalance", [txManager.address, "latest"], signal),
   ]);

@@ -212,13 +212,13 @@ describe("socket of layer 2", () => {
     for (const socket of [first, second, idle]) socket.terminate();
   });
 
-  it("serves 64 connections of an IPv6 /64, and others behind the same proxy", async () => {
+  it("serves 64 connections of an IPv6 /56, and others behind the same proxy", async () => {
     const behind = (client: string) => open(SOCKET.path, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
-    const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`1::${i}`)));
-    const rejected = await behind("1::64");
+    const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`${i}::1`)));
+    const rejected = await behind("64::1");
     const [code] = (await once(rejected, "close")) as [number];
     expect(code).to.equal(1_013);
-    const other = await behind("2::1");
+    const other = await behind("100::1");
     expect(await ask(other, { id: 1, subscribe: {} })).to.deep.equal({ id: 1, subscribed: 0 });
     for (const socket of [...served, other]) socket.terminate();
   });

@@ -1,0 +1,71 @@
+import { expect } from "chai";
+import { FairCounter, FairRate } from "../../../runtime/http/fairShare";
+
+const clientAt = (address: number, id = 0) => ({ id: `client:${address}-${id}`, address: `${address}` });
+
+describe("FairRate", () => {
+  const [PER_SECOND, BURST_SECONDS, SECONDS] = [100, 10, 200];
+
+  /** Lets addresses with ten tokens each take all that they can, and an honest client ask once a second after them. */
+  function flood(addresses: number) {
+    let now = 0;
+    const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => now });
+    const taken = { attackers: 0, honest: 0 };
+    for (; now < 1_000 * SECONDS; now += 1_000) {
+      for (let at = 0; at < 10 * addresses; at++) while (rate.allows(clientAt(at % addresses, at))) taken.attackers++;
+      if (rate.allows(clientAt(-1))) taken.honest++;
+    }
+    return taken;
+  }
+
+  it("gives one address at most a quarter of the total", () => {
+    expect(flood(1).attackers).to.be.within(0.2 * PER_SECOND * SECONDS, 0.25 * PER_SECOND * (SECONDS + BURST_SECONDS));
+  });
+
+  for (const addresses of [4, 25]) {
+    it(`keeps the total, and serves another client, while ${addresses} addresses flood it`, () => {
+      const { attackers, honest } = flood(addresses);
+      expect(attackers + honest).to.be.at.most(PER_SECOND * (SECONDS + BURST_SECONDS));
+      expect(honest).to.be.at.least(SECONDS - BURST_SECONDS);
+    });
+  }
+
+  it("serves the neighbor of a client that floods it", () => {
+    const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => 0 });
+    for (let count = 0; count < 1_000; count++) rate.allows(clientAt(1));
+    expect([rate.allows(clientAt(1)), rate.allows(clientAt(1, 1), 50)]).to.deep.equal([false, true]);
+  });
+
+  it("limits work without a client only by the total", () => {
+    const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => 0 });
+    expect([rate.allows(undefined, 1_000), rate.allows(undefined)]).to.deep.equal([true, false]);
+  });
+});
+
+describe("FairCounter", () => {
+  it("makes room for a class of thirty when 32 addresses hold everything, and keeps the total", () => {
+    const counter = new FairCounter({ total: 2_000, perAddress: 256, perClient: 64 });
+    const held = new Set<object>();
+    const take = (client: ReturnType<typeof clientAt>): object => {
+      if (counter.acquire(client, () => held.delete(client))) held.add(client);
+      return client;
+    };
+    const flood = (): void => {
+      for (let at = 0; at < 32 * 256; at++) take(clientAt(Math.floor(at / 256), at));
+    };
+    flood();
+    const pupils = Array.from({ length: 60 }, (_, at) => take(clientAt(-1, at >> 1)));
+    flood();
+    expect([pupils.every((pupil) => held.has(pupil)), held.size]).to.deep.equal([true, 2_000]);
+  });
+
+  it("displaces nobody for a newcomer that would hold as much, and releases units only once", () => {
+    const counter = new FairCounter({ total: 4, perAddress: 4, perClient: 4 });
+    const take = (address: number, units: number) => counter.acquire(clientAt(address), () => expect.fail(), units);
+    const [release] = [take(1, 2), take(2, 2)];
+    expect(take(3, 2)).to.equal(undefined);
+    release?.();
+    release?.();
+    expect([take(3, 2), take(4, 2)].map(Boolean)).to.deep.equal([true, false]);
+  });
+});
