@@ -109,8 +109,8 @@ sequencer:
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:
   # e.g. port: 7483
-  # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP address
-  # can send six times as many requests.
+  # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP
+  # address can send six times as many requests.
   requestsPerSecond: 20
   # Set this to false to only serve requests from a database that another site's indexer fills.
   # follow: true

@@ -18,9 +18,9 @@ const OF_UNUSED = { address: 1 / 3, client: 1 / 6 } as const;
 const TOTAL = "";
 
 /**
- * Limits how often all clients together may act. Usage fades exponentially, and an address may act while its usage is at
- * most a third of what nobody uses. With `n` addresses at their limits, each gets about `1 / (n + 3)` of the total, and
- * so does the next address.
+ * Limits how often all clients together may act. Usage fades exponentially, and an address may act while its usage is
+ * at most a third of what nobody uses. With `n` addresses at their limits, each gets about `1 / (n + 3)` of the total,
+ * and so does the next address.
  */
 export class FairRate {
   private readonly usage = new LRUCache<string, { readonly used: number; readonly at: number }>({ max: MAX_KEYS });

@@ -48,7 +48,7 @@ export interface ErrorLog {
 /** Maximum nesting of a JSON request body. Serializing or validating thousands of levels would overflow the stack. */
 const MAX_DEPTH = 32;
 
-/** Returns true if arrays and plain objects are nested more than `levels` deep. Buffers and streams are not searched. */
+/** Returns true if arrays and plain objects are nested more than `levels` deep. It skips buffers and streams. */
 function isDeeperThan(value: unknown, levels: number): boolean {
   if (typeof value !== "object" || value === null) return false;
   if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return false;

@@ -30,7 +30,7 @@ export interface FilesSources {
 /** Starts a file server. Throws CONFIG_INVALID if a port is already in use. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
   const indexer = sources.indexer === undefined ? WITHOUT_WORLD : indexerAt(sources.indexer, config.owner);
-  // The caches between a route and the chain know nothing of clients, so a request's client is kept in its async context.
+  // The caches between a route and the chain know nothing of clients, so the client is kept in the async context.
   const [rpc, clients] = [VisitorRpc.of("files", sources.visitorRpc, clock), new AsyncLocalStorage<Client>()];
   const request: Endpoint["request"] = (...call) => rpc.request(clients.getStore(), ...call);
   const chain = chainAt({ request, addressOf: sources.addressOf }, log);

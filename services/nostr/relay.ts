@@ -29,7 +29,7 @@ export const MAX_SUBSCRIPTIONS = 4;
 export const CLIENTS_PER_ADDRESS = 8;
 /** Maximum number of connections with the same key. An event for a key is compared with the filters of them all. */
 const CONNECTIONS_PER_KEY = 32;
-/** The kinds that need no client token. A self-hosted key server has none, and a visitor may only want to look around. */
+/** The kinds that need no client token. A self-hosted key server has none, and neither has every visitor. */
 const KEY_SERVER_KINDS: readonly number[] = [KINDS.question, KINDS.response];
 /** Time within which a connection must authenticate (NIP-42). Otherwise it is dropped. */
 const AUTH_MS = 10_000;

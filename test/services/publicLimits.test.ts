@@ -8,12 +8,19 @@ import { POLLS } from "../../protocol/abi/polls";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { stakesOf, type SequencerRunDeps } from "../../relayer/layer2/sequencer/runSequencer";
 import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../runtime/chain/endpoints/visitorRpc";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { listen } from "../../runtime/http/listen";
 import { Tokens, loadTokenSecret } from "../../runtime/http/tokens";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
+import { startFiles } from "../../services/files/startFiles";
+import { startIdentity } from "../../services/identity/startIdentity";
 import { ROUTES } from "../../services/indexer/api/routes/routes";
-import { SERVICES, sequencerOf } from "../../services/supervisor/services";
+import { startIndexer } from "../../services/indexer/startIndexer";
+import { startKeeper } from "../../services/keeper/startKeeper";
+import { addNostrRelay } from "../../services/nostr/startNostrRelay";
+import { sequencerOf } from "../../services/supervisor/services";
 import type { SiteConfig } from "../../services/supervisor/siteConfig";
 import { sharedEndpointWarnings } from "../../services/supervisor/siteFindings";
 import { startWeb } from "../../services/web/startWeb";
@@ -30,7 +37,6 @@ const CONTRACTS = [
 ];
 const KEEPER = new Wallet(id("keeper"));
 const CID = fileIdOf(Buffer.from("a file")).cid;
-const { signal } = new AbortController();
 
 const call = (n: number) => ({ jsonrpc: "2.0", id: 1, method: "eth_call", params: [{ data: toBeHex(n) }, "latest"] });
 const times = <Value>(count: number, each: (at: number) => Value) => Array.from({ length: count }, (_, at) => each(at));
@@ -71,8 +77,15 @@ async function startSite(closables: Closable[], { hasVisitorUrl = true, web = {}
   );
   const log = createLog({ operator: "test", level: "error" }, { write: (line) => void logged.push(line) });
   const keep = (started?: Started) => closables.unshift(...(started?.closables ?? []));
-  for (const name of ["indexer", "files", "nostr", "identity", "keeper"])
-    keep(await SERVICES[name]?.start(site, log, signal));
+  keep(await startIndexer(site.indexer, log));
+  const addressOf = async () => CONTRACT;
+  keep(await startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log));
+  keep(await startIdentity(site.identity, log));
+  keep(site.keeper && (await startKeeper(site.keeper, log)));
+  const relay = createHttpApi(site.nostr.proxies, log, site.nostr.tokenSecretFile);
+  addNostrRelay(relay, site.nostr, log);
+  closables.unshift({ name: "nostr", close: () => relay.close() });
+  await listen(relay, site.nostr, "nostr.port");
   const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
   keep(await startWeb({ ...site.web, network }, log));
   const [origin, tokens] = [`http://127.0.0.1:${site.web.port}`, new Tokens(loadTokenSecret(site.tokenSecretFile))];
@@ -158,7 +171,7 @@ describe("A site's public limits", function () {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("gives no route of the indexer, and no server without background work, the site's own endpoint [WEB-4]", async () => {
+  it("keeps the site's own endpoint from every route of the indexer, and from the other servers [WEB-4]", async () => {
     const { site, own, calls, from, send } = await startSite(closables);
     const samples = ["31337", CONTRACT, ZeroHash, "0x12345678"];
     for (const [at, { path, input }] of ROUTES.entries()) {

@@ -256,7 +256,8 @@ export class EventStore {
   /**
    * Chooses the message to evict when a recipient's quota is full. Friends and unknown senders have separate quotas. It
    * evicts the oldest message of the sender that has the most messages in the quota, and unknown senders are also
-   * counted by network, within which the client with the most messages loses one. Returns `full` if no message can be evicted.
+   * counted by network, within which the client with the most messages loses one. Returns `full` if no message
+   * can be evicted.
    */
   private async crowdedOut(tx: Db, { owner, sender, network }: Omit<Row, "number">): Promise<bigint[] | "full"> {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";

@@ -99,7 +99,7 @@ describe("The pages' proxy of a chain", () => {
     expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);
   });
 
-  it("limits all visitors together, and still serves a newcomer after 25 addresses took all they could [WEB-4]", async () => {
+  it("limits all visitors together, and still serves a newcomer while 25 addresses flood it [WEB-4]", async () => {
     const some = Array<Asked>(5).fill(["eth_estimateGas"]);
     const statuses = new Set<number>();
     for (let at = 0; at < 200; at++) statuses.add((await post(some, at % 25)).statusCode);
