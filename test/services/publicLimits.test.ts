@@ -43,8 +43,10 @@ const times = <Value>(count: number, each: (at: number) => Value) => Array.from(
 
 /** Returns the calldata of a ballot that is well formed, so that the keeper simulates it. */
 function ballot(): string {
-  const [pollId, signed] = AbiCoder.defaultAbiCoder().getDefaultValue(POLLS.dynamic.getFunction("vote")?.inputs ?? []);
-  return POLLS.dynamic.encodeFunctionData("vote", [pollId, { ...signed.toObject(), payee: KEEPER.address }]);
+  const inputs = POLLS.dynamic.getFunction("vote")?.inputs ?? [];
+  const [pollId, empty] = AbiCoder.defaultAbiCoder().getDefaultValue(inputs);
+  const signed = inputs[1]?.components?.map(({ name }, at) => (name === "payee" ? KEEPER.address : empty[at]));
+  return POLLS.dynamic.encodeFunctionData("vote", [pollId, signed]);
 }
 
 /** Starts the servers of a site whose chain has two endpoints that count their calls. No background loop runs. */
