@@ -84,7 +84,7 @@ async function fill({ db }: SqlEngine<EventTables>): Promise<void> {
   for (const [at, [kind, count, owner, slot]] of groups.entries()) {
     const insert = `with recursive n(i) as (select 0 union all select i + 1 from n where i + 1 < ${count})
       insert into nostr_events select ${at * 100_000} + i, '${kind}-' || i, ${kind}, ${owner}, '', '', ${slot}, '', i,
-      ${NOW_MS}, 1000, '{"id":"${kind}-' || i || '","content":"${"x".repeat(500)}"}' from n`;
+      ${NOW_MS}, 1000, '{"id":"${kind}-' || i || '","tags":[],"content":"${"x".repeat(500)}"}' from n`;
     await sql.raw(insert).execute(db);
   }
   await db.updateTable("nostr_count").set({ number: 1_000_000n }).execute();
