@@ -26,6 +26,7 @@ export const COMMANDS = {
     indexer: [...PLAIN, "tools/bench/indexer.ts"],
     tables: [...PLAIN, "tools/bench/tables.ts"],
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
+    attack: [...PLAIN, "tools/bench/attack.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
   },
   fuzz: {

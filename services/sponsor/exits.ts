@@ -1,19 +1,19 @@
 import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
-import { LRUCache } from "lru-cache";
-import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
+import type { Returned } from "../../protocol/contractAbi";
 import { exitFee } from "../../protocol/api/siteNetwork";
 import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
 import { servedAt } from "../../relayer/layer2/contract/servedAt";
 import type { Follower } from "../../relayer/layer2/follower/follower";
-import { notFound, rateLimited } from "../../runtime/http/httpError";
-import { RateLimit } from "../../runtime/http/rateLimit";
+import { callerNamed } from "../../runtime/chain/endpoints/visitorRpc";
+import { notFound } from "../../runtime/http/httpError";
 import type { VerifiedBlock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { Mutex } from "../../sdk/mutex";
 import { EVERYBODY, percentFor } from "./budget";
-import { BURST_SECONDS, ReadCache } from "./chainReads";
+import { ReadCache } from "./readCache";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
@@ -33,8 +33,6 @@ const SEARCHED = 20_000;
 const AT_ONCE = 8;
 /** A fill is not sent this close to its deadline, because it might be mined too late. */
 const FILL_MARGIN_SECONDS = 600n;
-/** Maximum number of withdrawals that are remembered as paid. */
-const MAX_PAID = 10_000;
 /** Time for which requests about one withdrawal share a chain read. */
 const FILL_CACHE_MS = 10_000;
 
@@ -62,16 +60,11 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
  */
 export class Exits {
   private readonly mutex = new Mutex();
-  /** The withdrawals that a final block shows as claimed or filled, so that a repeated request causes no chain read. */
-  private readonly paid = new LRUCache<string, true>({ max: MAX_PAID });
   private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
-  private readonly fills: ReadCache<{ readonly payer: string; readonly isClaimed: boolean }>;
-  private readonly readRate: RateLimit;
+  private readonly fills: ReadCache<Returned<RollupVaultAbi, "fillOf">>;
 
   constructor(private readonly deps: SponsorDeps) {
     this.fills = new ReadCache(FILL_CACHE_MS, deps.clock);
-    const perSecond = deps.config.readsPerSecond / 3;
-    this.readRate = new RateLimit(perSecond, BURST_SECONDS * perSecond, deps.clock);
   }
 
   /** Returns the largest fast withdrawal, in wei, that the sponsor would fill now. */
@@ -88,12 +81,11 @@ export class Exits {
    */
   async request(index: number, signal: AbortSignal): Promise<void> {
     const { db, budget, account, config } = this.deps;
-    const { exit, isFinal, block } = await readForRequest(
+    const { exit, isFinal } = await readForRequest(
       this.deps,
       (node) => ({
         exit: exitAt(node, index),
         isFinal: index < node.replica.final.batch.state.nextLeaf,
-        block: (node.at as RollupAt).block,
       }),
       signal,
     );
@@ -103,15 +95,15 @@ export class Exits {
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
     const row = rowOf(index, exit, "claim");
-    if (this.paid.has(row.bytes)) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     await budget.demandFor("exits", cost, exit.amount);
-    const { payer, isClaimed } = await this.fills.get(row.bytes, () => {
-      // Each class of amounts has its own limit, so that tiny withdrawals cannot use up the reads of large ones.
-      if (!this.readRate.allows(`${percentFor(exit.amount, config.stake)}`)) throw rateLimited();
-      return this.fillOf(row.bytes, block, signal);
-    });
-    if (isClaimed || payer !== ZeroAddress) return void this.paid.set(row.bytes, true);
+    // Each class of amounts has its own share of the reads, so that tiny withdrawals cannot use up those of large ones.
+    const chain = account.forVisitor(callerNamed(`claims ${percentFor(exit.amount, config.stake)}`));
+    // This result is not verified, but `claim` reads it again before the sponsor pays anything.
+    const [payer, isClaimed] = await this.fills.get(row.bytes, () =>
+      chain.view(ROLLUP_VAULT, config.vault, "fillOf", [keccak256(row.bytes)], signal),
+    );
+    if (isClaimed || payer !== ZeroAddress) return;
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(async () => {
       await budget.demandFor("exits", cost, exit.amount);

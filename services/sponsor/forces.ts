@@ -13,7 +13,7 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { Mutex } from "../../sdk/mutex";
 import { EVERYBODY, percentFor } from "./budget";
-import { ReadCache } from "./chainReads";
+import { ReadCache } from "./readCache";
 import { succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf, type ForceRow } from "./sponsorTables";

@@ -5,7 +5,7 @@ import { nodeOf, outlineOf } from "../../protocol/apps/people/names";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
-import { ReadCache } from "./chainReads";
+import { ReadCache } from "./readCache";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
@@ -36,7 +36,7 @@ export class FreeNames {
   private readonly holder: ReadCache<string>;
 
   constructor(
-    private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "reads" | "account" | "clock" | "log">,
+    private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">,
   ) {
     this.holder = new ReadCache(NOT_HELD_MS, deps.clock);
   }
@@ -48,7 +48,7 @@ export class FreeNames {
     if (domain === undefined || names === undefined) return {};
     if (clock.monotonic() < this.heldUntil) return { domain };
     const holder = await this.holder.get(domain, () =>
-      account.view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal),
+      account.forVisitor(undefined).view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal),
     );
     if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
     this.heldUntil = clock.monotonic() + HELD_MS;
@@ -66,7 +66,7 @@ export class FreeNames {
     requester: Requester,
     signal: AbortSignal,
   ): Promise<void> {
-    const { account, config, budget, reads } = this.deps;
+    const { account, config, budget } = this.deps;
     const client = shareOf(requester);
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
@@ -81,10 +81,9 @@ export class FreeNames {
         "SPONSOR_BALANCE_LOW",
         "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
       );
-    // The gas estimate, and the lookup of the primary name.
-    reads.admit(requester, 2);
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
-    const gas = await account.estimate({ to: names, data }, signal).catch((error: unknown) => {
+    const chain = account.forVisitor(requester);
+    const gas = await chain.estimate({ to: names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
@@ -97,8 +96,7 @@ export class FreeNames {
     // Check the queue before the chain, because a queued name is deleted once its registration is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;
-    if (waiting !== undefined || (await account.view(NAMES, names, "primaryOf", [owner], signal)) !== "")
-      throw hasName();
+    if (waiting !== undefined || (await chain.view(NAMES, names, "primaryOf", [owner], signal)) !== "") throw hasName();
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }

@@ -9,7 +9,7 @@ import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
-import { ReadCache } from "./chainReads";
+import { ReadCache } from "./readCache";
 import { lacking, sumOf, type Counted } from "./questGames";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
@@ -36,6 +36,7 @@ const RETRY_MS = 5_000;
 /** Time for which requests share the result of reading a quest. */
 const QUEST_CACHE_MS = 60_000;
 
+type Viewer = Pick<SponsorDeps["account"], "view">;
 type Quest = Returned<GameQuestsAbi, "questOf">;
 
 interface Player {
@@ -228,16 +229,12 @@ export class Quests {
    * Does the same as `open` for a request, with as few chain reads as possible. `claim` checks again before it pays.
    */
   private async openFor(client: Requester, player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
-    const { reads } = this.deps;
-    const found = await this.quests.get(`${player.quest}`, () => {
-      reads.admit(client);
-      return this.questOf(player.quest, signal).catch(orRevert);
-    });
+    const chain = this.deps.account.forVisitor(client);
+    const found = await this.quests.get(`${player.quest}`, () => this.questOf(player.quest, signal, chain).catch(orRevert));
     const [terms, row] = [this.termsIfRunning(found), await this.rowOf(player)];
     // A player whose stored games do not complete the quest was checked when the first table was registered.
     if (terms === undefined || (row && lacking(terms, JSON.parse(row.games) as Counted[]) > 0)) return terms;
-    reads.admit(client);
-    return (await this.hasClaimed(player, signal)) ? undefined : terms;
+    return (await this.hasClaimed(player, signal, chain)) ? undefined : terms;
   }
 
   private termsIfRunning(quest: Quest | undefined): Quest["terms"] | undefined {
@@ -245,12 +242,12 @@ export class Quests {
     return quest.terms.until < this.deps.clock.now() / 1_000 ? undefined : quest.terms;
   }
 
-  private hasClaimed({ quest, owner }: Player, signal: AbortSignal): Promise<boolean> {
-    return this.deps.account.view(GAME_QUESTS, this.deps.config.quests, "hasClaimed", [quest, owner], signal);
+  private hasClaimed({ quest, owner }: Player, signal: AbortSignal, chain: Viewer = this.deps.account): Promise<boolean> {
+    return chain.view(GAME_QUESTS, this.deps.config.quests, "hasClaimed", [quest, owner], signal);
   }
 
-  private questOf(quest: bigint, signal: AbortSignal): Promise<Quest> {
-    return this.deps.account.view(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
+  private questOf(quest: bigint, signal: AbortSignal, chain: Viewer = this.deps.account): Promise<Quest> {
+    return chain.view(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
   }
 
   private rowOf(player: Player) {

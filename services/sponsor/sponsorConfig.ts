@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { labelFault } from "../../protocol/apps/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 
 const PERCENT = "must be greater than 0 and at most 100";
@@ -22,7 +23,6 @@ export const sponsorSettings = z.strictObject({
   dailyGifts: nativeAmount.prefault(0.4),
   dailyGas: nativeAmount.prefault(0.02),
   ipPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
-  readsPerSecond: z.number("expected a number").min(0.1, "must be at least 0.1").default(0.5),
   exitFee: nativeAmount.prefault(0.00003),
   maxFastWithdrawal: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),
@@ -39,6 +39,7 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
    * the database, the RPC endpoints and the port.
    */
   readonly relayer: RelayerConfig;
+  readonly visitorRpc: VisitorRpcConfig;
   /** Address of `RollupVault`. */
   readonly vault: string;
   /** Address of `GameQuests`. */

@@ -8,7 +8,6 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock, StateReader } from "../../runtime/ports";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Budget } from "./budget";
-import type { ReadLimit } from "./chainReads";
 import type { SponsorAccount } from "./sponsorAccount";
 import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDb } from "./sponsorTables";
@@ -20,7 +19,6 @@ export interface SponsorDeps {
   readonly rollup: string;
   readonly db: SponsorDb;
   readonly budget: Budget;
-  readonly reads: ReadLimit;
   readonly account: SponsorAccount;
   /**
    * The sponsor's own layer 2 follower, which re-executes the posted batches. It is the only source that the sponsor

@@ -7,7 +7,7 @@ import { closingSignal } from "../../runtime/http/closingSignal";
 import { parseRequest, rateLimited, tokenRequired } from "../../runtime/http/httpError";
 import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
-import { ReadCache } from "./chainReads";
+import { ReadCache } from "./readCache";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
 import type { FreeNames } from "./freeNames";

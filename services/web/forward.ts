@@ -3,7 +3,8 @@ import { pipeline, type Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import httpProxy, { type FastifyHttpProxyOptions } from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { clientOf, headersFor } from "../../runtime/http/client";
+import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
+import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -20,7 +21,13 @@ const LAST_STATUS = 599;
  */
 const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
 
-/** Status codes that are passed on. Redirects are excluded, and only the site's own services may return 401. */
+/** Matches a token in a query string, with the separator that follows it. Every JSON Web Token starts with `ey`. */
+const TOKEN_IN_QUERY = new RegExp(`(?<=[?&])${TOKEN_PARAMETER}=ey[^&]*&?`, "g");
+
+/**
+ * Status codes that are passed on, which exclude redirects. A 401 makes no browser prompt for a password, because the
+ * `WWW-Authenticate` header is never passed on.
+ */
 const WITH_BODY = [200, 400, 401, 404, 409, 413, 415, 422, 429, 500, 503];
 const WITHOUT_BODY = [204, 304];
 
@@ -41,7 +48,7 @@ const RESPONSE_HEADERS = Object.entries({
   "retry-after": /^\d{1,4}$/,
   link: /^<\?[\w=&%]*>; rel="next"$/,
   "access-control-allow-origin": /^\*$/,
-  "access-control-allow-headers": /^(\*|(authorization, )?content-type|authorization, \*)$/,
+  "access-control-allow-headers": /^((\*|authorization|content-type)(, ?|$)){1,3}$/,
   "access-control-allow-methods": /^\*$/,
 });
 
@@ -52,23 +59,26 @@ interface UpstreamResponse {
   readonly stream: Readable;
 }
 
+interface ForwardOptions {
+  readonly clock: Pick<Clock, "monotonic">;
+  readonly log: Log;
+  /** If true, the upstream server also receives the client's token. Set it only for this site's own services. */
+  readonly passesToken?: boolean;
+}
+
 /**
  * Forwards all requests under `prefix` to an untrusted upstream server, together with the client's IP address.
  *
  * The web app's origin stores players' keys, so an upstream server must not be able to serve active content on it. Each
  * response is therefore rebuilt from allowlists, and one with a disallowed status or content type becomes a 502
- * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`isOwn`) receives the client's token, and may ask for
+ * `UPSTREAM_UNAVAILABLE`. Only one of the site's own services (`passesToken`) receives the client's token, and may ask for
  * one.
  */
 export async function forward(
   app: FastifyInstance,
   prefix: string,
   upstream: string,
-  {
-    clock,
-    log,
-    isOwn = false,
-  }: { readonly clock: Pick<Clock, "monotonic">; readonly log: Log; readonly isOwn?: boolean },
+  { clock, log, passesToken }: ForwardOptions,
 ): Promise<void> {
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
@@ -76,7 +86,7 @@ export async function forward(
     void sendHttpError(reply, new HttpError(502, "UPSTREAM_UNAVAILABLE", message));
   };
   const response = (reply: FastifyReply, { statusCode: status, headers, stream }: UpstreamResponse): void => {
-    const built = status === 401 && !isOwn ? undefined : headersOf(status, headers, reply.request.url);
+    const built = status === 401 && passesToken !== true ? undefined : headersOf(status, headers, reply.request.url);
     if (built !== undefined && WITH_BODY.includes(status)) {
       if (!isCompressed(reply.request, built)) return void reply.headers(built).send(stream);
       const encoded = { ...built, "content-encoding": "gzip", vary: "accept-encoding" };
@@ -96,10 +106,16 @@ export async function forward(
     undici: { connections: CONNECTIONS },
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
+    preHandler(request, _reply, done) {
+      // `clientOf` remembers its result, so the client stays known after the token is removed from the URL.
+      clientOf(request);
+      request.raw.url = request.url.replace(TOKEN_IN_QUERY, "");
+      done();
+    },
     replyOptions: {
       rewriteRequestHeaders: (request, headers) => ({
         ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
-        ...(isOwn ? headersFor(clientOf(request as FastifyRequest)) : { "x-forwarded-for": request.ip }),
+        ...headersFor(passesToken ? clientOf(request as FastifyRequest) : anonymousClient(request.ip)),
       }),
       // By default, the proxy would retry a GET up to ten times after a 503 response.
       retryDelay: () => null,

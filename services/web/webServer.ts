@@ -139,14 +139,16 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  const upstreams = { "/rollup": sequencer, "/api": indexer, "/openapi.json": indexer };
-  for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
-  await forward(app, "/sponsor", sponsor, { clock, log, isOwn: true });
+  const ownService = { clock, log, passesToken: true };
+  await forward(app, "/rollup", sequencer, { clock, log, passesToken: config.ownsSequencer === true });
+  const upstreams = { "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
+  for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, ownService);
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
+  // The keeper gets no token, because it would link a ballot to the voter's other requests.
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
   if (config.nostr !== undefined) {
     addNostrTunnel(app, config.nostr, proxies);
-    await forward(app, NOSTR_PATH, config.nostr, { clock, log });
+    await forward(app, NOSTR_PATH, config.nostr, ownService);
   }
   return app;
 }

@@ -27,7 +27,10 @@ function readProcFile(pid: number, name: string): string {
 const statOf = (pid: number): number[] => readProcFile(pid, "stat").split(") ").at(-1)?.split(" ").map(Number) ?? [];
 
 const fieldOf = (pid: number, file: string, name: string): number =>
-  Number(new RegExp(`^${name}: +(\\d+)`, "m").exec(readProcFile(pid, file))?.[1] ?? 0);
+  Number(new RegExp(`^${name}:\\s+(\\d+)`, "m").exec(readProcFile(pid, file))?.[1] ?? 0);
+
+/** Returns the resident memory of one process in megabytes, or 0 if it has exited. Works on Linux only. */
+export const residentMegabytes = (pid: number): number => fieldOf(pid, "status", "VmRSS") / 1_024;
 
 /** Measures a process and its descendants. Works on Linux only. */
 export function usageOf(root: number): Usage {

@@ -24,7 +24,7 @@ describe("The sponsor's advances", () => {
     const deps = {
       runner: { readers, between },
       account: { spare: async () => 7n },
-      config: { maxFastWithdrawal: 9n, readsPerSecond: 1 },
+      config: { maxFastWithdrawal: 9n },
     };
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }

@@ -3,7 +3,6 @@ import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/cont
 import { openPostgres } from "../../../runtime/sql/postgres";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { Budget } from "../../../services/sponsor/budget";
-import { ReadLimit } from "../../../services/sponsor/chainReads";
 import { Quests } from "../../../services/sponsor/quests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
@@ -61,7 +60,6 @@ describe("The sponsor's quests on PostgreSQL", () => {
         { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
         clock,
       ),
-      reads: new ReadLimit(0.5, clock),
       account: { send, view, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);

@@ -4,7 +4,6 @@ import { ZeroAddress } from "ethers";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { systemClock } from "../../../runtime/systemClock";
-import { ReadLimit } from "../../../services/sponsor/chainReads";
 import { sponsorRoutes, type Duties } from "../../../services/sponsor/sponsorRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -53,16 +52,4 @@ describe("The sponsor's limits", () => {
     expect([await post("forces", { signed: "0x00" }), await post("claims", { leaf: 1 })]).to.deep.equal([200, 200]);
   });
 
-  it("allow one address a quarter of the chain reads, and all addresses together no more than the total [SPONSOR-8]", () => {
-    const reads = new ReadLimit(0.5, clock);
-    const admitted = (address: string): number =>
-      Array.from({ length: 200 }).filter((_, at) => {
-        try {
-          return (reads.admit({ id: `${address} ${at}`, address }), true);
-        } catch {
-          return false;
-        }
-      }).length;
-    expect(["a", "b", "c", "d", "e"].map(admitted)).to.deep.equal([150, 150, 150, 150, 0]);
-  });
 });

@@ -1,0 +1,34 @@
+import { LRUCache } from "lru-cache";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+
+const MAX_CACHED = 1_000;
+
+/**
+ * Shares the outcome of a chain read between requests for a fixed time. Failures are shared too, so they cause no
+ * retries. The exception is `RATE_LIMITED`, which concerns only the client whose request started the read.
+ */
+export class ReadCache<Value> {
+  private readonly reads = new LRUCache<string, { value: Promise<Value>; until: number }>({ max: MAX_CACHED });
+
+  constructor(
+    private readonly ttlMs: number,
+    private readonly clock: Pick<Clock, "monotonic">,
+  ) {}
+
+  /** Returns the cached outcome, or else calls `read`. */
+  get(key: string, read: () => Promise<Value>): Promise<Value> {
+    const [now, known] = [this.clock.monotonic(), this.reads.get(key)];
+    if (known !== undefined && now < known.until) return known.value;
+    const value = read();
+    this.reads.set(key, { value, until: now + this.ttlMs });
+    value.catch((error: unknown) => {
+      if (error instanceof HttpError && error.code === "RATE_LIMITED") this.reads.delete(key);
+    });
+    return value;
+  }
+
+  delete(key: string): void {
+    this.reads.delete(key);
+  }
+}
