@@ -5,6 +5,7 @@ import { useFastKeccak } from "../runtime/fastKeccak";
 import { systemClock } from "../runtime/systemClock";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
+import { originWarnings } from "./supervisor/siteOrigins";
 
 // Entry point of `npm run site`.
 
@@ -44,7 +45,7 @@ add("run", "run the preflight checks, then start and supervise all services", as
 }).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
 
 add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
-  const warnings: string[] = [];
+  const warnings = [...originWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
   const { doctorFindings } = await import("./supervisor/siteFindings");

@@ -11,6 +11,7 @@
 # e.g. origin: https://play.example
 # The origin that serves game boards and uploaded files. It must have its own registrable domain, so a subdomain of
 # `origin` is not enough. Without it, the site serves only its sample games.
+# See docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain.
 # e.g. filesOrigin: https://play-files.example
 # File with the secret that signs client tokens and seat tokens. It is created if it does not exist. The reverse proxy
 # needs the same secret, and so do all sites that share an origin. The default is `token-secret` in `directory`.
@@ -204,11 +205,8 @@ nostr:
 # The identity service, which provides single sign-on for all games (docs/specification/services/identity.md). It needs
 # no settings, and generates its secrets on the first start. Remove the `{}` below if you add a setting.
 identity:
-  # Origin of the web app. Defaults to each request's Host header, so set it if your reverse proxy does not forward that
-  # header. It is required for Google and Apple.
-  # e.g. origin: https://play.example
   # e.g. port: 7488
-  # Login providers whose accounts players can link. For Apple, `secretFile` is the .p8 key.
+  # Login providers whose accounts players can link. They require `origin`. For Apple, `secretFile` is the .p8 key.
   # See docs/guides/games/single-sign-on.md for what to register with each provider.
   # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
   # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }

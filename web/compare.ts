@@ -33,7 +33,7 @@ export async function differencesOf(origin: string, build: string): Promise<read
   for (const [path, file] of expected) {
     for (const encoding of ENCODINGS) {
       const response = await fetch(new URL(path, origin), {
-        headers: { "accept-encoding": encoding },
+        headers: { "accept-encoding": encoding, ...(path.startsWith("/boards/") && { "sec-fetch-dest": "iframe" }) },
         redirect: "manual",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });

@@ -28,6 +28,8 @@ const STEPS = ["the contracts", "relayers and game server"] as const;
 export interface Front {
   /** The URL, such as `http://localhost:7480`. It uses `localhost` because passkeys do not work at 127.0.0.1. */
   readonly url: string;
+  /** The origin of user content. It is the same port at 127.0.0.1, which browsers treat as another site. */
+  readonly filesOrigin: string;
   /** The Unix time, in milliseconds, of the server's first response. */
   readonly respondedAt: number;
   /** Reports to the web app that a startup step has finished. */
@@ -50,8 +52,10 @@ export async function startFront(port = PORT): Promise<Front> {
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
   let opened: { readonly site: string; readonly controls: Controls } | undefined;
+  const [origin, filesOrigin] = [`http://localhost:${chosen}`, `http://127.0.0.1:${chosen}`];
   const own = await buildWeb(
     {
+      ...{ origin, filesOrigin },
       ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory, network: () => network },
       ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, rpcUrl: NOWHERE, otherChains: {} },
     },
@@ -75,9 +79,10 @@ export async function startFront(port = PORT): Promise<Front> {
     return tunnel(asked, socket, opened.site);
   });
   await once(server.listen(chosen, "127.0.0.1"), "listening");
-  await (await fetch(`http://127.0.0.1:${chosen}`)).text();
+  await (await fetch(origin)).text();
   return {
-    url: `http://localhost:${chosen}`,
+    url: origin,
+    filesOrigin,
     respondedAt: Date.now(),
     done: (name) => steps.forEach((step) => (step.done ||= step.name === name)),
     async open(site, controls) {

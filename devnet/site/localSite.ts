@@ -38,6 +38,8 @@ export async function startLocalSite(
   options: Omit<LocalNetworkOptions, "apps"> & {
     readonly sitePort: number;
     readonly shopkeeper: string;
+    readonly origin: string;
+    readonly filesOrigin: string;
     readonly identity: object;
     readonly apps?: readonly LocalApplication[];
   },
@@ -58,6 +60,7 @@ export async function startLocalSite(
   const appSettings = options.apps?.reduce((all, app) => ({ ...all, ...app.sponsorSettings }), {});
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
+    ...{ origin: options.origin, filesOrigin: options.filesOrigin },
     shopkeeper: options.shopkeeper,
     tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
     chains: [

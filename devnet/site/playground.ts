@@ -85,8 +85,9 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     const standIn = (name: ProviderName) => startStandIn(name, webApp.url, given.directory);
     const [google, apple] = [await standIn("google"), await standIn("apple")];
     stops.push(google.stop, apple.stop);
-    const identity = { origin: webApp.url, google: google.settings, apple: apple.settings };
-    const starting = startLocalSite(deployed, tokens, { ...options, identity });
+    const identity = { google: google.settings, apple: apple.settings };
+    const origins = { origin: webApp.url, filesOrigin: webApp.filesOrigin };
+    const starting = startLocalSite(deployed, tokens, { ...options, ...origins, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const site = await starting;
     onProgress("site: sequencer bond paid and games registered. Starting the sequencer, indexer and other services.");

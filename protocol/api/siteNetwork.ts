@@ -60,6 +60,11 @@ export interface ReadyNetwork {
   readonly tournaments?: readonly Tournament[];
   /** The domain that passkeys belong to (WebAuthn's `rp.id`). Defaults to the page's host name. */
   readonly passkeyDomain?: string | undefined;
+  /**
+   * The origin that serves boards and uploaded files, such as `https://play-files.example`. The site redirects requests
+   * for them there. If it is absent, the site offers only its sample games.
+   */
+  readonly filesOrigin?: string | undefined;
   /** The configuration of the web app's pages for token holders. It is absent on a site that only offers games. */
   readonly onchain?: OnchainConfig;
   /** The number of seconds by which a local network's clocks have been moved forward. */

@@ -92,11 +92,12 @@ export type HostMessage = TableMessage | ResponseMessage;
 export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;
 
 /**
- * The HTTP headers of every response that contains a board. Without `sandbox`, a board that is opened directly by its
- * URL could request the player's passkey, even from a subdomain. The content security policy does not block WebRTC, but
+ * Returns the HTTP headers of a response that contains a board. Without `sandbox`, a board would have the storage and
+ * the passkeys of the domain that serves it. The content security policy does not block WebRTC, but
  * `connection-allowlist` does so in Chromium.
+ * @param embedder The only origin that may show the board in a frame. Defaults to the origin that serves the board.
  */
-export const BOARD_HEADERS = {
+export const boardHeaders = (embedder = "'self'") => ({
   "content-type": "text/html; charset=utf-8",
   "content-security-policy": [
     "sandbox allow-scripts",
@@ -109,7 +110,7 @@ export const BOARD_HEADERS = {
     "connect-src data: blob:",
     "base-uri 'none'",
     "form-action 'none'",
-    "frame-ancestors 'self'",
+    `frame-ancestors ${embedder}`,
   ].join("; "),
   "connection-allowlist": "(); webrtc=block",
-} as const;
+});

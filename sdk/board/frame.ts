@@ -13,7 +13,10 @@ export interface Frame {
 
 /** Options of `frameBoard`. */
 export interface FrameOptions extends Pick<TableMessage, "isBot" | "language"> {
-  /** The URL of the board. It must be served with the HTTP headers in `BOARD_HEADERS`, which complete the sandbox. */
+  /**
+   * The URL of the board. It must be served with the HTTP headers of `boardHeaders`, which complete the sandbox. Serve
+   * an untrusted board from another registrable domain than the page, or it can freeze the page in Firefox.
+   */
   readonly url: string;
   /** Handles the board's moves, for example by passing them to `Table.play` or `LocalTable.play`. */
   readonly play: Play;
@@ -31,7 +34,8 @@ export interface FramedBoard {
 
 /**
  * Loads an untrusted board into a sandboxed iframe and connects to it through a `MessagePort`. If the board navigates
- * to another page, the frame is removed.
+ * to another page, the frame is removed. A board can take the keyboard focus at any time, so close it while the page
+ * shows a text field.
  *
  * @param frame A new iframe element. Add it to the document only after this call.
  * @example

@@ -5,7 +5,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
+import { boardHeaders } from "../../protocol/game/tableProtocol";
 import { Mutex } from "../mutex";
 import { readRules } from "./checkRules";
 import { CommandError } from "./commandError";
@@ -59,7 +59,7 @@ export async function dev(
   const server = createServer(({ url = "", headers }, response) => {
     // Check the Host header to prevent DNS rebinding attacks.
     if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return response.writeHead(403).end();
-    if (url === "/board") return response.writeHead(200, BOARD_HEADERS).end(board);
+    if (url === "/board") return response.writeHead(200, boardHeaders()).end(board);
     if (url === "/game")
       return response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
     if (url !== "/changes") return response.writeHead(200, { "content-type": "text/html" }).end(page);

@@ -60,6 +60,8 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
   await waitFor("the game to appear on layer 2", async () =>
     (await apiOf(server).games()).some((each) => each.gameId === gameId),
   );
+  if (network.filesOrigin === undefined)
+    say("This site serves only its sample games. Ask its operator to set filesOrigin, so that players can open yours.");
   say(`Play it at ${server.origin}/play/${id}`);
   say(`To enable wagers, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
   return id;

@@ -9,9 +9,16 @@ import { ServerError } from "../site/server";
 const [BLOCK_MS, BYTES_PER_MS] = [10_000, 20];
 /** The size limit for an IPFS root block, in bytes. It is enough for the root of the largest allowed file. */
 const ROOT_BYTES = 8_192;
+/** The size limit for a site's response to `GET /network`, in bytes. */
+const NETWORK_BYTES = 262_144;
+/** The statuses of a site's redirect to its files origin. Browsers report every redirect as status 0. */
+const REDIRECTS = [0, 307];
+
+/** The files origin of each site that has redirected a request, so that further requests go there directly. */
+const filesOrigins = new Map<string, Promise<string>>();
 
 export interface FileServers {
-  /** The origins of the file servers, without a path, in the order in which they are tried. */
+  /** The origins of the sites or file servers, without a path, in the order in which they are tried. */
   readonly origins: readonly string[];
   readonly signal?: AbortSignal;
   readonly blockMs?: number;
@@ -64,7 +71,8 @@ async function fromAny(origins: string[], servers: FileServers, cid: string, max
   let code = "FILE_MISSING";
   for (const [at, origin] of origins.entries()) {
     servers.signal?.throwIfAborted();
-    const response = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, servers).catch(() => undefined);
+    const read = (from: string) => readAtMost(`${from}/ipfs/${cid}?format=raw`, max, servers);
+    const response = await requestContent(origin, read, servers).catch(() => undefined);
     if (response === 410) code = "BLOCKED";
     if (!(response instanceof Uint8Array) || (await sha256(response)) !== digestOf(cid)) continue;
     origins.unshift(...origins.splice(at, 1));
@@ -72,6 +80,42 @@ async function fromAny(origins: string[], servers: FileServers, cid: string, max
   }
   servers.signal?.throwIfAborted();
   throw new ServerError(code);
+}
+
+/**
+ * Requests a file's content from a file server or a site. If a site responds with a redirect, the request is repeated at
+ * the files origin that the site publishes. The redirect itself is never followed, because it could name any URL.
+ * @param request Sends the request to the given origin, and resolves to the content or to an HTTP status.
+ */
+export async function requestContent<Result>(
+  origin: string,
+  request: (origin: string) => Promise<Result>,
+  { blockMs = BLOCK_MS }: Pick<FileServers, "blockMs">,
+): Promise<Result> {
+  if (!filesOrigins.has(origin)) {
+    const result = await request(origin);
+    if (!REDIRECTS.includes(result as number)) return result;
+    if (!filesOrigins.has(origin)) filesOrigins.set(origin, filesOriginOf(origin, blockMs));
+  }
+  try {
+    return await request(await (filesOrigins.get(origin) as Promise<string>));
+  } catch (error) {
+    // The site may have moved its files, so the next request starts at the site again.
+    filesOrigins.delete(origin);
+    throw error;
+  }
+}
+
+/**
+ * Reads a site's files origin. It must use HTTPS, so that a site cannot direct requests at private services that have no
+ * certificate. Only a site on this machine may name another origin on this machine.
+ */
+async function filesOriginOf(origin: string, blockMs: number): Promise<string> {
+  const response = await readAtMost(`${origin}/network`, NETWORK_BYTES, { blockMs });
+  const { filesOrigin } = JSON.parse(new TextDecoder().decode(response as Uint8Array)) as { filesOrigin: string };
+  const isLocal = [origin, filesOrigin].every((each) => /^http:\/\/(localhost|127\.0\.0\.1)(:\d+)?$/.test(each));
+  if (isLocal || /^https:\/\/[\w.:-]+$/.test(filesOrigin)) return filesOrigin;
+  throw new ServerError("FILES_UNAVAILABLE");
 }
 
 /**
@@ -90,7 +134,7 @@ export async function readAtMost(
   signal?.addEventListener("abort", end);
   try {
     // Do not follow redirects, because they would let the file server direct the request to any address.
-    const { status, body } = await fetch(url, { signal: ended.signal, redirect: "error" });
+    const { status, body } = await fetch(url, { signal: ended.signal, redirect: "manual" });
     if (status !== 200 || body === null) return status;
     const [reader, bytes] = [body.getReader(), new Uint8Array(max)];
     for (let length = 0; ;) {

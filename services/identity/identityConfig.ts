@@ -3,11 +3,9 @@ import { secureUrl } from "../../protocol/game/manifest";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 const text = z.string().min(1);
-const ORIGIN = "expected the web app's origin, such as https://play.example";
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
 export const identitySettings = z.strictObject({
-  origin: secureUrl.refine((url) => URL.parse(url)?.origin === url, ORIGIN).optional(),
   google: z
     .strictObject({ clientId: text, secretFile: text, issuer: secureUrl.default("https://accounts.google.com") })
     .optional(),
@@ -20,6 +18,8 @@ export const identitySettings = z.strictObject({
 });
 
 export interface IdentityConfig extends Readonly<z.output<typeof identitySettings>> {
+  /** The origin of the web app. If absent, it is taken from the `Host` header of each request. */
+  readonly origin?: string | undefined;
   readonly store: StoreLocation;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];

@@ -87,6 +87,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
     }),
     passkeyDomain: site.web.passkeyDomain,
+    filesOrigin: site.filesOrigin,
     // If two tokens have the same symbol, the later one is used.
     onchain: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
   };

@@ -22,6 +22,7 @@ import type { KeeperConfig } from "../keeper/keeperConfig";
 import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
+import { requireSeparateOrigins } from "./siteOrigins";
 
 const LOOPBACK = "127.0.0.1";
 const PORT = "expected a port from 1 to 65535";
@@ -151,6 +152,7 @@ export function urlOf({ host, port }: Listening): string {
  */
 export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv = {}): SiteConfig {
   const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
+  requireSeparateOrigins(file);
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const chains = chainsOf(file, folder);
@@ -207,6 +209,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const web = {
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
+    ...{ origin: file.origin, filesOrigin: file.filesOrigin },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, rpcUrl: rpcUrl?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -245,15 +248,15 @@ export function siteChainOf(
   };
 }
 
-function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
-  const { origin, google, apple } = identity;
+function identityOf({ origin, identity }: SiteFile, folder: string): SiteFile["identity"] & Pick<SiteFile, "origin"> {
+  const { google, apple } = identity;
   if (origin === undefined && (google ?? apple) !== undefined)
     throw configError([
-      "identity.origin: set this to the web app's origin. Google and Apple redirect players there after login.",
+      "origin: set this to the web app's origin. Google and Apple redirect players there after login.",
     ]);
   const found = <Given extends { secretFile: string }>(given?: Given) =>
     given && { ...given, secretFile: resolve(folder, given.secretFile) };
-  return { ...identity, google: found(google), apple: found(apple) };
+  return { ...identity, origin, google: found(google), apple: found(apple) };
 }
 
 function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {

@@ -1,5 +1,4 @@
-import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { createReadStream, existsSync, statSync } from "node:fs";
 import { request as sendRequest, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
@@ -7,7 +6,7 @@ import { createGzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
-import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
+import { boardHeaders } from "../../protocol/game/tableProtocol";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { fetchBlock } from "../../sdk/files/fetchFile";
@@ -15,6 +14,7 @@ import { squareQuery } from "../files/filesApi";
 import { Bans } from "../files/pinning/bans";
 import { gridAt } from "../files/pinning/sources";
 import { acceptsGzip } from "./forward";
+import { CONTENT_ROUTES, isForFiles, redirectTo } from "./origins";
 import type { WebConfig } from "./webConfig";
 
 const IDLE_TIMEOUT_MS = 30_000;
@@ -26,38 +26,81 @@ const PASSED = ["content-length", "content-range", "accept-ranges"];
 const BLOCK = { "content-type": "application/vnd.ipld.raw" } as const;
 const CHANGING = { "cache-control": "no-store" } as const;
 const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as const;
+/** Caches must not answer a navigation with a board that they stored for a frame. */
+const VARY = { vary: "accept-encoding, sec-fetch-dest" } as const;
+/** Clients may remember a redirect to the files origin for an hour. */
+const REDIRECT = { "cache-control": "max-age=3600", ...VARY } as const;
+
+type FileSettings = Pick<WebConfig, "appDirectory" | "files" | "fallback" | "origin" | "filesOrigin">;
 
 const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "expected a file's CID") });
 
 export const filesUnavailable = (): HttpError =>
   new HttpError(502, "FILES_UNAVAILABLE", "The file server is unavailable. Try again later.");
 
+export const samplesOnly = (): HttpError =>
+  new HttpError(404, "SAMPLES_ONLY", "This site has no domain for user content, so it serves only its sample games.");
+
+/** Returns the path of the requested file if it belongs to a sample game, and is therefore part of the built web app. */
+function sampleFile({ params, routeOptions: { url } }: FastifyRequest, appDirectory: string): string | undefined {
+  const { cid } = parseRequest(named, params);
+  // The build contains whole files, but neither their root blocks nor their torrents.
+  if (url === CONTENT_ROUTES.torrent || (url === CONTENT_ROUTES.block && isRoot(cid))) return undefined;
+  const path = join(appDirectory, "files", cid);
+  return existsSync(path) ? path : undefined;
+}
+
+/** Streams a file from disk, so that a client that does not read it holds only one chunk in memory. */
+function sendSample(request: FastifyRequest, reply: FastifyReply, path: string, headers: object): FastifyReply {
+  const isZipped = acceptsGzip(request) && existsSync(`${path}.gz`);
+  const sent = isZipped ? `${path}.gz` : path;
+  reply.headers({ ...FILE_HEADERS, ...headers, ...VARY, "content-length": statSync(sent).size });
+  if (isZipped) reply.header("content-encoding", "gzip");
+  return reply.send(createReadStream(sent));
+}
+
+/**
+ * Returns the hook that decides whether a request for a file's content is served on the origin that it was sent to.
+ * The site's origin serves the sample games, and redirects everything else to the files origin. Without a files origin,
+ * it serves other files as downloads, but never as boards.
+ */
+const admitContent =
+  ({ appDirectory, filesOrigin }: FileSettings) =>
+  async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply | undefined> => {
+    const isBoard = request.routeOptions.url === CONTENT_ROUTES.board;
+    if (isBoard && request.headers["sec-fetch-dest"] !== "iframe")
+      throw new HttpError(403, "FRAME_REQUIRED", "A board can be shown only inside the web app. Open its game there.");
+    if (isForFiles(request, filesOrigin) || sampleFile(request, appDirectory) !== undefined) return undefined;
+    if (filesOrigin !== undefined) return redirectTo(filesOrigin, request, reply.headers(REDIRECT));
+    if (isBoard) throw samplesOnly();
+    return undefined;
+  };
+
 /**
  * Proxies the routes of the `files` service, and serves the sample games' files from the built web app. While the
  * service is unavailable, blocks and the parcel grid are fetched from its peers instead, and the blocks are verified
  * here.
  */
-export async function addFileRoutes(
-  outer: FastifyInstance,
-  { appDirectory, files, fallback }: Pick<WebConfig, "appDirectory" | "files" | "fallback">,
-): Promise<void> {
+export async function addFileRoutes(outer: FastifyInstance, settings: FileSettings): Promise<void> {
+  const { appDirectory, fallback, origin, filesOrigin } = settings;
   const [origins, bans] = [fallback?.peers ?? [], new Bans(fallback?.denylist ?? [])];
-  const serve = (headers: object) => async (request: FastifyRequest, reply: FastifyReply) => {
-    const { cid } = parseRequest(named, request.params);
-    const built = join(appDirectory, "files", cid);
-    if ((headers === BLOCK && isRoot(cid)) || !existsSync(built)) return pass(request, reply, files, headers);
-    const isZipped = acceptsGzip(request) && existsSync(`${built}.gz`);
-    reply.headers({
-      ...FILE_HEADERS,
-      ...headers,
-      vary: "accept-encoding",
-      ...(isZipped && { "content-encoding": "gzip" }),
-    });
-    return readFile(isZipped ? `${built}.gz` : built);
+  const serve = async (request: FastifyRequest, reply: FastifyReply, headers: object = {}) => {
+    const sample = sampleFile(request, appDirectory);
+    return sample === undefined ? pass(request, reply, settings, headers) : sendSample(request, reply, sample, headers);
   };
+  const serveBoard = (request: FastifyRequest, reply: FastifyReply) => {
+    const sandbox = boardHeaders(isForFiles(request, filesOrigin) ? origin : undefined);
+    return serve(request, reply, { ...sandbox, ...VARY, "content-disposition": "inline" });
+  };
+  const serveTorrent = (request: FastifyRequest, reply: FastifyReply) =>
+    serve(request, reply, {
+      ...{ ...CHANGING, "content-type": "application/x-bittorrent" },
+      // Browsers ignore the file name of a link that redirects to another origin.
+      "content-disposition": `attachment; filename="${parseRequest(named, request.params).cid}.torrent"`,
+    });
   const forward = (headers: object) => (request: FastifyRequest, reply: FastifyReply) => {
     parseRequest(named.partial(), request.params);
-    return pass(request, reply, files, headers);
+    return pass(request, reply, settings, headers);
   };
   const blockOfPeers = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const { cid } = parseRequest(named, request.params);
@@ -74,25 +117,31 @@ export async function addFileRoutes(
     throw filesUnavailable();
   };
   await outer.register(async (app) => {
-    app.addHook("onRequest", async (_request, reply) => void reply.headers(FILE_SERVER_HEADERS));
+    app.addHook("onRequest", async (_request, reply) => {
+      // Browsers fail a navigation, such as a redirected download, to a sandboxed response that has an opener policy.
+      reply.headers(FILE_SERVER_HEADERS).removeHeader("cross-origin-opener-policy");
+    });
     // Leave the body unread. The service decides from the headers whether it accepts the upload.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
-    for (const path of ["/files/:cid", "/ipfs/:cid"]) app.options(path, (_request, reply) => reply.status(204).send());
-    app.get("/files/:cid", serve({}));
-    app.put("/files/:cid", forward(JSON_RESPONSE));
-    app.get("/boards/:cid", serve({ ...BOARD_HEADERS, "content-disposition": "inline" }));
-    app.get("/ipfs/:cid", (request, reply) => serve(BLOCK)(request, reply).catch(() => blockOfPeers(request, reply)));
-    app.get("/grid", (request, reply) => pass(request, reply, files, JSON_RESPONSE).catch(() => gridOfPeers(request)));
+    const [{ file, board, block, torrent }, content] = [CONTENT_ROUTES, { onRequest: admitContent(settings) }];
+    for (const path of [file, block]) app.options(path, (_request, reply) => reply.status(204).send());
+    app.get(file, content, (request, reply) => serve(request, reply));
+    app.get(board, content, serveBoard);
+    app.get(block, content, (request, reply) => serve(request, reply, BLOCK).catch(() => blockOfPeers(request, reply)));
+    app.get(torrent, content, serveTorrent);
+    app.put(file, forward(JSON_RESPONSE));
+    app.get("/grid", (request, reply) => forward(JSON_RESPONSE)(request, reply).catch(() => gridOfPeers(request)));
     for (const path of ["/file-server", "/files/:cid/servers"]) app.get(path, forward(JSON_RESPONSE));
-    app.get("/torrents/:cid", forward({ ...CHANGING, "content-type": "application/x-bittorrent" }));
     app.get("/announce", forward(CHANGING));
   });
 }
 
 /** Forwards a request to the `files` service, and passes on its response with headers that are built here. */
-async function pass(request: FastifyRequest, reply: FastifyReply, files: string, own: object): Promise<FastifyReply> {
-  const { method, url, ip, host, protocol, raw } = request;
+async function pass(request: FastifyRequest, reply: FastifyReply, settings: FileSettings, own: object) {
+  const { method, url, ip, raw } = request;
+  // The service puts this origin into torrents and magnet links.
+  const [protocol, host] = settings.filesOrigin?.split("://") ?? [request.protocol, request.host];
   const { range, "content-length": length } = request.headers;
   const headers = {
     ...{ "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol },
@@ -102,7 +151,11 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
   };
   const path = url.replace(/^\/boards\//, "/files/");
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = sendRequest(files, { method, path, headers, timeout: IDLE_TIMEOUT_MS, agent: false }, resolve);
+    const sent = sendRequest(
+      settings.files,
+      { method, path, headers, timeout: IDLE_TIMEOUT_MS, agent: false },
+      resolve,
+    );
     sent.on("error", () => reject(filesUnavailable())).on("timeout", () => sent.destroy());
     reply.raw.once("close", () => {
       // Drain the body, because a browser reads a rejection only after it has sent everything.
@@ -119,7 +172,7 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
   if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response);
   if ((path !== url || url.startsWith("/grid")) && status === 200 && acceptsGzip(request))
     return reply
-      .headers({ "content-encoding": "gzip", vary: "accept-encoding" })
+      .headers({ "content-encoding": "gzip", ...VARY })
       .send(pipeline(response, createGzip(), () => undefined));
   for (const name of PASSED) if (response.headers[name] !== undefined) reply.header(name, response.headers[name]);
   return reply.send(response);

@@ -8,7 +8,7 @@ import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { fetchFor } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
-import { addFileRoutes, filesUnavailable } from "./fileRoutes";
+import { addFileRoutes, filesUnavailable, samplesOnly } from "./fileRoutes";
 import type { WebConfig } from "./webConfig";
 
 /** Reads the list of sample games from the built web app. */
@@ -19,10 +19,11 @@ export function samplesIn(appDirectory: string): readonly Sample[] {
 
 /**
  * Serves games and their files. The sample games come from the built web app, and all others from the `files` service.
+ * A site without a files origin offers only the sample games.
  */
 export async function addGameRoutes(
   app: FastifyInstance,
-  config: Pick<WebConfig, "appDirectory" | "files" | "network" | "fallback">,
+  config: Pick<WebConfig, "appDirectory" | "files" | "network" | "fallback" | "origin" | "filesOrigin">,
 ): Promise<void> {
   const samples = (): readonly GameWithRules[] => {
     const network = config.network();
@@ -36,7 +37,7 @@ export async function addGameRoutes(
     ask({ origin: config.files, fetcher: fetchFor(ip) }, path);
   let listed: readonly HostedGame[] = [];
   app.get("/games", async (request) => {
-    const told = await askFiles(request, "/games").catch(() => undefined);
+    const told = config.filesOrigin && (await askFiles(request, "/games").catch(() => undefined));
     if (Array.isArray(told)) listed = told as HostedGame[];
     const own = samples().map(({ code: _code, callGas: _gas, ...game }) => game);
     return [...own, ...listed.filter(({ id }) => own.every((sample) => sample.id !== id))];
@@ -44,6 +45,7 @@ export async function addGameRoutes(
   app.get<{ Params: { path: string } }>("/games/:path", async (request) => {
     const { path } = request.params;
     const sample = samples().find((each) => path === each.path || path === `${each.id}`);
+    if (sample === undefined && config.filesOrigin === undefined && /^\d+$/.test(path)) throw samplesOnly();
     return (
       sample ??
       askFiles(request, `/games/${/^\d{1,10}$/.test(path) ? path : 0}`).catch(({ code }: ServerError) => {

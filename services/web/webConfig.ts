@@ -26,6 +26,10 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly appDirectory: string;
   /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
   readonly tokenSecretFile?: string | undefined;
+  /** The origin at which players reach the web app. */
+  readonly origin?: string | undefined;
+  /** The origin that serves user content. It requires `origin`. If absent, only the sample games are served. */
+  readonly filesOrigin?: string | undefined;
   /** Returns the response to `GET /network`. */
   readonly network: () => Network;
   /** URLs of the other services. */

@@ -23,6 +23,7 @@ import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import { addIdentityProxy } from "./identityProxy";
 import { addNostrTunnel } from "./nostrTunnel";
+import { restrictFilesOrigin } from "./origins";
 import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
@@ -39,27 +40,30 @@ const YEAR_MS = 31_536_000_000;
  */
 const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc)\b/;
 
-const HEADERS = {
+/** Returns the web app's response headers. It may load pictures, files and boards from `filesOrigin`, but no code. */
+const appHeaders = (filesOrigin = "") => ({
   "content-security-policy": [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "font-src 'self'",
     // The web app draws avatars as data URLs. This is safe because images cannot run scripts.
-    "img-src 'self' data:",
-    "connect-src 'self'",
+    `img-src 'self' data: ${filesOrigin}`,
+    `connect-src 'self' ${filesOrigin}`,
     "worker-src 'self'",
     "manifest-src 'self'",
-    // Limiting this to a path would need the public host name. Only game boards allow being framed anyway.
-    "frame-src 'self'",
+    // The web app also limits frames to the path `/boards/`, which `'self'` cannot express.
+    `frame-src 'self' ${filesOrigin}`,
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",
-  ].join("; "),
+  ]
+    .map((directive) => directive.trim())
+    .join("; "),
   "referrer-policy": "no-referrer",
   "x-content-type-options": "nosniff",
   "cross-origin-opener-policy": "same-origin",
-} as const;
+});
 
 function requireWebApp(folder: string): void {
   if (existsSync(join(folder, PAGE_PATHS_FILE))) return;
@@ -93,8 +97,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     return sendHttpError(reply, notFound("NOT_FOUND", message));
   });
   registerErrorHandlers(app, log);
+  const headers = appHeaders(config.filesOrigin);
+  app.addHook("onRequest", async (_request, reply) => void reply.headers(headers));
+  restrictFilesOrigin(app, config);
   app.addHook("onRequest", async ({ method, url }, reply) => {
-    reply.headers(HEADERS);
     if (!OPEN_PATHS.test(url)) return;
     reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
     if (method === "OPTIONS") return reply.status(204).send();

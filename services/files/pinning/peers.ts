@@ -4,7 +4,7 @@ import { within } from "../../../runtime/async/abort";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
-import { fetchBlock, fetchFile } from "../../../sdk/files/fetchFile";
+import { fetchBlock, fetchFile, requestContent } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import type { FileStore } from "../store/fileStore";
 import type { Space } from "./space";
@@ -156,8 +156,10 @@ export class Peers {
   }
 
   private statusOf(peer: string, cid: string, signal: AbortSignal): Promise<number> {
-    return within(this.settings.blockMs, signal, async (limited) => {
-      return (await fetch(`${peer}/files/${cid}`, { method: "HEAD", redirect: "error", signal: limited })).status;
-    });
+    const head = (origin: string): Promise<number> =>
+      within(this.settings.blockMs, signal, async (limited) => {
+        return (await fetch(`${origin}/files/${cid}`, { method: "HEAD", redirect: "manual", signal: limited })).status;
+      });
+    return requestContent(peer, head, this.settings);
   }
 }

@@ -23,7 +23,7 @@ describe("The page Files", () => {
       await see(page, fileIdOf(buffer).cid);
       const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
       expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
-      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(webApp.url));
+      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(webApp.filesOrigin));
       await audit(page, "files");
       await page.reload();
       await act(button(page, "Remove file"));

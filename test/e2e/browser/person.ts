@@ -71,9 +71,12 @@ export async function newPerson(
   // Other networks and tests share the CPU, so any step can take long. The limit only ends a test that hangs.
   context.setDefaultTimeout(SLOW.timeout);
   const problems: string[] = [];
+  // A local site serves user content from the same port at 127.0.0.1.
+  const ownOrigins = [origin, origin.replace("//localhost:", "//127.0.0.1:")];
   context.on("weberror", (error) => problems.push(error.error().message));
   context.on("request", (request) => {
-    if (new URL(request.url()).origin !== origin && !/^(blob|data):/.test(request.url())) problems.push(request.url());
+    const isOwn = ownOrigins.includes(new URL(request.url()).origin) || /^(blob|data):/.test(request.url());
+    if (!isOwn) problems.push(request.url());
   });
   context.on("console", (message) => {
     // Failed requests are expected: the server answers 404 for a finished table, and some tests stop the server.

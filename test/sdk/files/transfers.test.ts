@@ -15,6 +15,24 @@ describe("Transfers of files", () => {
   const honest = () => scene.serve(({ url }, response) => response.end(blocks.get(`${url}`)));
   const flood = (response: ServerResponse): unknown => response.write(LARGE, (error) => error || flood(response));
 
+  it("follow a site to the files origin that it publishes, but never to the target of its redirect", async () => {
+    let [misled, asked] = [0, 0];
+    const trap = await scene.serve((_request, response) => response.end(`${misled++}`));
+    const siteWith = (filesOrigin: string) =>
+      scene.serve(({ url }, response) => {
+        asked++;
+        if (url === "/network") response.end(JSON.stringify({ filesOrigin }));
+        else response.writeHead(307, { location: trap }).end();
+      });
+    expect(LARGE.equals(await fetchFile({ origins: [await siteWith(await honest())] }, fileIdOf(LARGE)))).to.equal(
+      true,
+    );
+    expect(asked).to.equal(2);
+    for (const named of [`${trap}/admin?`, trap.replace("127.0.0.1", "0.0.0.0")])
+      expect(await codeOf(fetchFile({ origins: [await siteWith(named)] }, fileIdOf(SMALL)))).to.equal("FILE_MISSING");
+    expect(misled).to.equal(0);
+  });
+
   it("get past a lying, an endless and a redirecting host, each asked once", async () => {
     let [asked, misled] = [0, 0];
     const location = await scene.serve((_request, response) => response.end(`${misled++}`));

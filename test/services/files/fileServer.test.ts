@@ -59,10 +59,10 @@ describe("A host", () => {
     for (const path of [`/files/${cid}`, `/ipfs/${cid}`, `/torrents/${cid}`]) {
       const headers = Object.fromEntries((await fetch(url + path)).headers);
       expect(headers).to.include({
-        "content-disposition": "attachment",
         "x-content-type-options": "nosniff",
         "access-control-allow-origin": "*",
       });
+      expect(headers["content-disposition"]).to.match(/^attachment(; filename="\w+\.torrent")?$/);
       expect(headers["content-type"]).to.match(/^application\/(octet-stream|vnd.ipld.raw|x-bittorrent)$/);
       expect(headers["content-security-policy"]).to.match(/^sandbox;/);
     }

@@ -2,9 +2,10 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
+import { freePort } from "../../../devnet/nodes/nodes";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
-import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
+import { boardHeaders } from "../../../protocol/game/tableProtocol";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
 import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
@@ -15,6 +16,7 @@ import { addGameRoutes } from "../../../services/web/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
+const SITE = "https://play.example";
 const UNREADABLE = "no UTF-8";
 const ignore = async () => undefined;
 const LOG = { error: ignore, warn: ignore, info: ignore };
@@ -56,12 +58,14 @@ describe("The files of games, through a site", () => {
     const web = fastify({ forceCloseConnections: true });
     registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
+    const port = await freePort();
     await addGameRoutes(web, {
+      ...{ origin: SITE, filesOrigin: `http://127.0.0.1:${port}` },
       appDirectory: directory,
       files: await files.listen({ host: "127.0.0.1", port: 0 }),
       network,
     });
-    origin = await web.listen({ host: "127.0.0.1", port: 0 });
+    origin = await web.listen({ host: "127.0.0.1", port });
     servers.push(web, files);
   }
   async function stop(): Promise<void> {
@@ -110,10 +114,10 @@ describe("The files of games, through a site", () => {
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
     const { cid } = fileIdOf(game.board);
     const [board, file] = [
-      await fetch(`${origin}/boards/${cid}`),
+      await fetch(`${origin}/boards/${cid}`, { headers: { "sec-fetch-dest": "iframe" } }),
       await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } }),
     ];
-    expect(Object.fromEntries(board.headers)).to.include(BOARD_HEADERS);
+    expect(Object.fromEntries(board.headers)).to.include(boardHeaders(SITE));
     expect(game.board.equals(Buffer.from(await board.arrayBuffer()))).to.equal(true);
     expect([file.status, await file.text()]).to.deep.equal([206, `${game.board.subarray(1_048_573, 1_048_579)}`]);
     expect(Object.fromEntries(file.headers)).to.include({

@@ -47,9 +47,13 @@ describe("The service identity, judged by openid-client", () => {
   let [origin, files, service, aheadMs] = ["", "", "", 0];
 
   /** Runs the service behind the pages' proxy, and returns the URLs of both. */
-  async function startSite(store: StoreLocation, settings: object, port = 0): Promise<readonly [string, string]> {
+  async function startSite(
+    store: StoreLocation,
+    { origin, ...settings }: { readonly origin?: string },
+    port = 0,
+  ): Promise<readonly [string, string]> {
     const config = {
-      ...identitySettings.parse(settings),
+      ...{ ...identitySettings.parse(settings), origin },
       ...LOCAL,
       store,
       files,

@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import type { RelayerError } from "../../../runtime/errors";
 import { servicesOf } from "../../../services/supervisor/services";
 import { siteSchema } from "../../../services/supervisor/siteConfig";
+import { originWarnings } from "../../../services/supervisor/siteOrigins";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { siteOf } from "../../support/scenes/siteFile";
 
@@ -59,6 +60,32 @@ describe("A site's file", () => {
     const site = load({ sequencer: "http://10.0.0.1:7482/" });
     expect(servicesOf(site).map(({ name }) => name)).not.to.include("sequencer");
     expect([site.web.sequencer, site.sponsor.sequencer]).to.deep.equal(Array(2).fill("http://10.0.0.1:7482"));
+  });
+
+  it("accepts a files origin only on a second registrable domain [WEB-10]", () => {
+    for (const [origin, filesOrigin] of [
+      ["https://play.example", "https://files.play.example"],
+      ["https://play.example", "https://play.example:8443"],
+      ["https://play.example", "https://play.example."],
+      ["https://www.play.co.uk", "https://files.play.co.uk"],
+      ["http://localhost:7480", "http://localhost:7481"],
+    ])
+      expect(rejected({ origin, filesOrigin }), filesOrigin).to.deep.equal(["filesOrigin"]);
+    for (const [origin, filesOrigin] of [
+      ["https://play.example", "https://play-files.example"],
+      ["https://play.co.uk", "https://files.co.uk"],
+      ["http://localhost:7480", "http://127.0.0.1:7480"],
+    ])
+      expect(load({ origin, filesOrigin }).web).to.include({ origin, filesOrigin });
+    expect(rejected({ filesOrigin: "https://play-files.example" })).to.deep.equal(["origin"]);
+  });
+
+  it("only warns about a missing files origin, and gives the site's origin to the identity service", () => {
+    const origin = "https://play.example";
+    expect(originWarnings(load({ origin }))).to.have.lengthOf(1);
+    expect(originWarnings(load({ origin, filesOrigin: "https://play-files.example" }))).to.deep.equal([]);
+    expect(load({ origin }).identity).to.include({ origin });
+    expect(rejected({ identity: { google: { clientId: "a", secretFile: "b" } } })).to.deep.equal(["origin"]);
   });
 
   it("names each value that cannot work", () => {

@@ -13,7 +13,7 @@ async function open(deploymentFile: unknown): Promise<void> {
   const deployment = DeploymentFile.read(deploymentFile);
   const wallet = Wallet.createRandom(provider);
   const sessions = new SessionClient(deployment.contract("GameEngine").address, provider, new RuleBook(provider));
-  const layer2 = await Layer2.connect(deployment.contract("Rollup").address, "http://127.0.0.1:7480", provider, fetch);
+  const layer2 = await Layer2.connect(deployment.contract("Rollup").address, "http://localhost:7480", provider, fetch);
   const account = await layer2.deposit(wallet, ASSET.BNB, 10n ** 18n, AbortSignal.timeout(60_000));
   console.log(account.index, sessions, ChannelClient, IndexedDbStore, nobleSignatures, ticTacToe);
 }

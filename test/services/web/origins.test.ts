@@ -1,0 +1,154 @@
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { expect } from "chai";
+import fastify from "fastify";
+import { WebSocket } from "ws";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import { fetchFile } from "../../../sdk/files/fetchFile";
+import { uploadFiles } from "../../../sdk/files/uploadFiles";
+import { addFileRoutes } from "../../../services/web/fileRoutes";
+import { isForFiles } from "../../../services/web/origins";
+import { FileServerScene, ALICE } from "../../support/fileServerScene";
+import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const [UPLOADED, SAMPLE] = [Buffer.from("<h1>Sign in</h1>"), Buffer.from("<h1>Sample</h1>")];
+const [uploaded, sample] = [fileIdOf(UPLOADED).cid, fileIdOf(SAMPLE).cid];
+const FRAME = { "sec-fetch-dest": "iframe" };
+
+function builtApp(): string {
+  const folder = temporaryFolder("pages-");
+  for (const name of ["assets", "files"]) mkdirSync(join(folder, name));
+  const files = { "paths.json": '["/", "/play/:id"]', "index.html": "app", "assets/a.js": "a", "world.html": "world" };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  writeFileSync(join(folder, "files", sample), SAMPLE);
+  return folder;
+}
+
+describe("A site's two origins", () => {
+  let site: OriginsScene;
+  let single: OriginsScene;
+  const ask = (origin: string, url: string, headers: object = {}, { web } = site) =>
+    web.inject({ url, headers: { host: new URL(origin).host, ...headers } });
+
+  before(async () => {
+    site = await startOriginsScene(builtApp(), UPLOADED);
+    single = await startOriginsScene(builtApp(), UPLOADED, false);
+  });
+  after(() => Promise.all([site.stop(), single.stop()]));
+
+  it("serve uploaded content only on the files origin, to which the site redirects [WEB-10]", async () => {
+    for (const route of ["files", "boards", "ipfs", "torrents", "%69pfs"]) {
+      const url = `/${route}/${uploaded}?format=raw`;
+      for (const headers of [{}, { host: "10.0.0.1" }, { "x-forwarded-host": new URL(site.filesOrigin).host }]) {
+        const { statusCode, body, headers: given } = await ask(site.origin, url, { ...FRAME, ...headers });
+        expect([statusCode, given.location, body], url).to.deep.equal([307, site.filesOrigin + url, ""]);
+      }
+      expect((await ask(site.filesOrigin, url, FRAME)).statusCode, url).to.equal(200);
+    }
+  });
+
+  it("serve neither the web app nor its API on the files origin [WEB-10]", async () => {
+    const paths = ["/", "/assets/a.js", "/world.html", "/network", "/games", "/lobby", "/rollup", "/api/chains"];
+    for (const url of [...paths, "/tokens/challenge", "/grid", `/files/${uploaded}/servers`])
+      expect((await ask(site.filesOrigin, url)).json(), url).to.include({ error: "NOT_FOUND" });
+    for (const [method, url] of [
+      ["POST", "/rpc"],
+      ["OPTIONS", "/sponsor/fund"],
+      ["PUT", `/files/${uploaded}`],
+    ] as const)
+      expect((await fetch(site.filesOrigin + url, { method })).status, url).to.equal(404);
+    expect((await ask(site.filesOrigin, "/health")).statusCode).to.equal(200);
+  });
+
+  it("accept no WebSocket on the files origin [WEB-10]", async () => {
+    for (const path of ["/lobby", "/changes"]) {
+      const refused = new WebSocket(site.filesOrigin.replace("http", "ws") + path);
+      const [, response] = (await once(refused, "unexpected-response")) as [unknown, IncomingMessage];
+      expect(response.resume().statusCode, path).to.equal(404);
+    }
+  });
+
+  it("send a person who opens the files origin to the site, and never anywhere else", async () => {
+    const open = async (url: string) => (await ask(site.filesOrigin, url, { accept: "text/html" })).headers.location;
+    expect(await open("/play/7?table=1")).to.equal(`${site.origin}/play/7?table=1`);
+    for (const path of ["//other.example/x", "http://other.example/x", "/\\other.example/x"]) {
+      const sent = get(site.filesOrigin, { path, headers: { accept: "text/html" }, agent: false });
+      const [response] = (await once(sent, "response")) as [IncomingMessage];
+      expect(response.resume().headers.location, path).to.equal(`${site.origin}/x`);
+    }
+  });
+
+  it("recognize every spelling of the files host, and no other host", () => {
+    const matches = (host: string | undefined) => isForFiles({ headers: { host } }, "https://files.example");
+    for (const host of ["files.example", "FILES.example", "files.example:443", "files.example."])
+      expect(matches(host), host).to.equal(true);
+    for (const host of ["files.example:8443", "a.files.example", "files.example.net", "", "[", undefined])
+      expect(matches(host), host).to.equal(false);
+  });
+
+  it("serve a board only to a frame of the site [WEB-11]", async () => {
+    for (const origin of [site.origin, site.filesOrigin])
+      for (const cid of [uploaded, sample])
+        for (const headers of [{}, ...["document", "embed", "object"].map((each) => ({ "sec-fetch-dest": each }))]) {
+          const { statusCode, headers: given } = await ask(origin, `/boards/${cid}`, headers);
+          expect([statusCode, given["cache-control"]]).to.deep.equal([403, "no-store"]);
+        }
+    for (const [origin, cid, ancestor] of [
+      [site.filesOrigin, uploaded, site.origin],
+      [site.origin, sample, "'self'"],
+    ] as const)
+      for (const encoding of ["gzip", "identity"]) {
+        const { headers } = await ask(origin, `/boards/${cid}`, { ...FRAME, "accept-encoding": encoding });
+        expect(`${headers["content-security-policy"]}`.split("; ")).to.include(`frame-ancestors ${ancestor}`);
+        expect(headers.vary).to.include("sec-fetch-dest");
+      }
+  });
+
+  it("let the web app load pictures, files and boards from the files origin, but no code", async () => {
+    const directives = `${(await ask(site.origin, "/")).headers["content-security-policy"]}`.split("; ");
+    const allowing = directives.filter((each) => each.includes(site.filesOrigin)).map((each) => each.split(" ")[0]);
+    expect(allowing).to.have.members(["img-src", "connect-src", "frame-src"]);
+  });
+
+  it("name the files origin in torrents and magnet links", async () => {
+    expect((await ask(site.origin, `/files/${uploaded}/servers`)).json()).to.deep.equal({ origin: site.filesOrigin });
+  });
+
+  it("let programs that know only the site's origin upload, download and mirror files", async () => {
+    await uploadFiles(site.origin, [UPLOADED], { game: 7 }, { pausesMs: [] });
+    expect(UPLOADED.equals(await fetchFile({ origins: [site.origin] }, fileIdOf(UPLOADED)))).to.equal(true);
+    const scene = new FileServerScene();
+    try {
+      scene.list(ALICE, UPLOADED);
+      const { host, refresh, holds } = await scene.start({ peers: [site.origin] });
+      await refresh();
+      await host.peers.exchange(new AbortController().signal);
+      expect([holds(UPLOADED), await host.peers.serving(uploaded)]).to.deep.equal([[true], [site.origin]]);
+    } finally {
+      await scene.stop();
+    }
+  });
+
+  it("serve only the sample games without a files origin, and other files only as downloads [WEB-10]", async () => {
+    const read = (url: string) => ask(single.origin, url, FRAME, single);
+    expect([(await read("/games")).json(), (await ask(site.origin, "/games")).json().length]).to.deep.equal([[], 1]);
+    for (const url of ["/games/7", `/boards/${uploaded}`])
+      expect((await read(url)).json(), url).to.include({ error: "SAMPLES_ONLY" });
+    expect((await read(`/boards/${sample}`)).body).to.equal(`${SAMPLE}`);
+    for (const route of ["files", "ipfs"])
+      expect((await read(`/${route}/${uploaded}`)).headers).to.include({ "content-disposition": "attachment" });
+  });
+
+  it("stream the sample games' files instead of reading them into memory", async () => {
+    const [app, streamed] = [fastify(), [] as boolean[]];
+    app.addHook("onSend", async (_request, _reply, payload) => void streamed.push(payload instanceof Readable));
+    await addFileRoutes(app, { appDirectory: builtApp(), files: "" });
+    for (const route of ["files", "boards", "ipfs"])
+      expect((await app.inject({ url: `/${route}/${sample}`, headers: FRAME })).body).to.equal(`${SAMPLE}`);
+    expect(streamed).to.deep.equal([true, true, true]);
+  });
+});

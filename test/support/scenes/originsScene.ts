@@ -1,0 +1,57 @@
+import type { RequestListener } from "node:http";
+import { freePort } from "../../../devnet/nodes/nodes";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import { manifestSchema } from "../../../protocol/game/manifest";
+import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
+import { webSettings } from "../../../services/web/webConfig";
+import { buildWeb } from "../../../services/web/webServer";
+import { listen } from "../endpoints/loopback";
+
+const NOWHERE = "http://127.0.0.1:9";
+const NETWORK: ReadyNetwork = {
+  ...{ state: "ready", name: "trial", id: "0x01", chainId: 31_337, rollup: `0x${"11".repeat(20)}` },
+  ...{ challengeSeconds: 60, isTestnet: true, stake: "1", exitFee: "1", games: {} },
+};
+
+/** Returns a stand-in for the files service. Its game 7 has the rules of tic-tac-toe and the given board. */
+function filesWith(board: Uint8Array): RequestListener {
+  const file = fileIdOf(board);
+  const manifest = manifestSchema.parse({
+    ...{ name: "Stranger", line: "A line.", picture: file, board: file, practice: true },
+    tables: [{ seats: 2, moves: 9 }],
+  });
+  const rules = { code: SAMPLE_RULES.TicTacToe, callGas: SAMPLE_CALL_GAS.TicTacToe };
+  const game = { id: 7, path: "7", cid: file.cid, manifest, isListed: true, ...rules };
+  return ({ url = "", headers }, response) => {
+    const origin = `${headers["x-forwarded-proto"]}://${headers["x-forwarded-host"]}`;
+    if (url.startsWith("/games")) response.end(JSON.stringify(url === "/games" ? [game] : game));
+    else response.end(/^\/torrents|\/servers$/.test(url) ? JSON.stringify({ origin }) : board);
+  };
+}
+
+/**
+ * Starts the real web process at `localhost`, with `127.0.0.1` as its files origin unless `hasFilesOrigin` is false.
+ * Its only upstream is a stand-in that serves a stranger's game.
+ */
+export async function startOriginsScene(appDirectory: string, board: Uint8Array, hasFilesOrigin = true) {
+  const [port, files] = [await freePort(), await listen(filesWith(board))];
+  const [origin, filesOrigin] = [`http://localhost:${port}`, `http://127.0.0.1:${port}`];
+  const published = hasFilesOrigin ? { filesOrigin } : {};
+  const web = await buildWeb(
+    {
+      ...{ ...webSettings.parse({}), host: "", port, appDirectory, origin, ...published, files: files.url },
+      ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, rpcUrl: NOWHERE, otherChains: {} },
+      network: () => ({ ...NETWORK, ...published }),
+    },
+    systemClock,
+    createLog({ operator: "test", level: "silent" }, process.stdout),
+  );
+  await web.listen({ host: "127.0.0.1", port });
+  return { web, origin, filesOrigin, cid: fileIdOf(board).cid, stop: () => Promise.all([web.close(), files.stop()]) };
+}
+
+export type OriginsScene = Awaited<ReturnType<typeof startOriginsScene>>;
