@@ -8,10 +8,12 @@ const NAMES = [
 ] as const;
 
 /** Returns the path of Chromium, from `CHROMIUM` or the PATH; undefined if there is none. */
-export function findChromium(environment: NodeJS.ProcessEnv = process.env): string | undefined {
-  const { CHROMIUM, PATH = "" } = environment;
-  if (CHROMIUM !== undefined && CHROMIUM !== "") return CHROMIUM;
-  const places = NAMES.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
+export const findChromium = ({ CHROMIUM, PATH }: NodeJS.ProcessEnv = process.env): string | undefined =>
+  CHROMIUM || findProgram(NAMES, PATH);
+
+/** Returns the path of the first of the named programs that one of the folders in `path` contains. */
+export function findProgram(names: readonly string[], path = ""): string | undefined {
+  const places = names.flatMap((name) => path.split(delimiter).map((folder) => join(folder, name)));
   return places.find((place) => {
     try {
       accessSync(place, constants.X_OK);

@@ -65,15 +65,13 @@ describe("A hostile board at a table with stakes", () => {
     stun.close();
   });
 
-  it("reaches nothing of the site and nothing outside, in its frame and opened by its link [WEBAPP-11]", async () => {
-    const [frame, page] = [await frameOf(first), first];
+  it("reaches nothing of the site, such as the player's passkey, and nothing outside [WEBAPP-11]", async () => {
+    const frame = await frameOf(first);
     expect(await frame.evaluate(attack)).to.deep.equal([]);
-    const table = page.url();
-    // This page has the authenticator with the player's passkey.
-    await page.goto(frame.url());
-    expect(await page.evaluate(attack)).to.deep.equal([]);
-    await page.goto(table);
-    await turn(page);
+    const table = first.url();
+    expect((await first.goto(frame.url()))?.status()).to.equal(403);
+    await first.goto(table);
+    await turn(first);
     expect(leaks).to.deep.equal([]);
   });
 
@@ -94,11 +92,11 @@ describe("A hostile board at a table with stakes", () => {
   });
 
   it("stays the board of its running table when the manifest changes [WEBAPP-11]", async () => {
-    const before = (await frameOf(second)).url();
+    const before = await second.locator(".board iframe").getAttribute("src");
     writeFileSync(join(folder, "board.html"), "<p>Another board");
     await release();
     await second.reload();
-    expect(await second.locator(".board iframe").getAttribute("src")).to.equal(new URL(before).pathname);
+    expect(await second.locator(".board iframe").getAttribute("src")).to.equal(before);
   });
 
   it("is closed if it leaves its frame, and cannot keep its player from resigning by hanging", async () => {

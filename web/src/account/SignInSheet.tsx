@@ -55,15 +55,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
     <div class="stack" aria-busy={isBusy}>
       <p>{t("Already have an account? Sign in from any device.")}</p>
       {hasPasskeys() && <button onClick={() => run(find)}>{t("Use my passkey")}</button>}
-      {/* Leave a page that embeds a game before the recovery phrase is typed. This dialog stays open meanwhile. */}
-      <a
-        class="button"
-        role="button"
-        href={document.querySelector("iframe") ? "/account" : location.href}
-        onClick={() => go("known words")}
-      >
-        {t("Use my recovery phrase")}
-      </a>
+      <button onClick={() => go("known words")}>{t("Use my recovery phrase")}</button>
       <button class="primary" onClick={() => run(create)}>
         {t("Create account")}
       </button>

@@ -28,6 +28,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   BAD_ORDER: t("The marketplace cannot accept this listing yet. Try again in a moment."),
   TOO_MANY_ORDERS: t("You already have the maximum of 20 listings. Cancel one first."),
   NO_ITEM: t("That item is not in your game account. Choose another item, or play without one."),
+  SAMPLES_ONLY: t("This site has no separate domain for third-party games, so it offers only its sample games."),
   FILES_UNAVAILABLE: t("The server that hosts the games is not responding. Try again in a moment."),
   NO_FUNDS: t("You have no funds here. Make a deposit from the Wallet page."),
   SPONSOR_UNAVAILABLE: t("The account service is not responding. Try again in a moment."),

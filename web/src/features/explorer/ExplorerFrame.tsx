@@ -48,7 +48,8 @@ function Explorer({ children }: { readonly children: ComponentChildren }) {
   const [chains, tokens] = [useApi<IndexedChain[]>("/chains"), useApi<Supply[]>("/tokens")];
   return (
     <div class="explorer">
-      <Search />
+      {/* A replay shows a board, which would be removed next to a text field. */}
+      {!url.startsWith("/explorer/sessions/") && <Search />}
       <Tabs label={t("Explorer")} of={tabs()} />
       <Staleness of={chains.failure === undefined ? tokens : chains} />
       {chains.value && tokens.value && (

@@ -8,6 +8,7 @@ import { UserFacingError } from "../../ui/userFacingError";
 import { nameOf } from "../../account/PlayerLink";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
+import { isTurnAlerted } from "../play/table/attention";
 import { Act, Person, WithChat, Write } from "./parts";
 import { currentChat, lineTakers } from "./session";
 
@@ -65,7 +66,6 @@ export function TableChat({ table, owners }: TableProps) {
     const timer = setTimeout(() => (faded.value = last), LINE_MS);
     return () => clearTimeout(timer);
   }, [last]);
-  // The sheet is modal, but that does not keep a hostile board from taking the focus. See docs/security/known-issues.md.
   const show = () =>
     showSheet(t("Chat"), (done) => (
       <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>
@@ -102,6 +102,8 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
   const allow = (allows: boolean): void => void talk.allow(allows).catch(ignore);
   return (
     <div class="stack friends">
+      {/* The board is removed while the text field is shown, so it cannot even make its automatic moves. */}
+      {isTurnAlerted.value && <strong role="status">{t("It is your move. Close the chat to continue.")}</strong>}
       <div class="chat-log" role="log" aria-label={t("Chat")} tabIndex={0}>
         <div>
           {talk.lines.map((line) => (

@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { bytesToHex } from "../../../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../../../protocol/api/indexerApi";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { BoardFrame } from "../../play/board/BoardFrame";
+import { BoardFrame, ThirdPartyNotice } from "../../play/board/BoardFrame";
 import { readGame, localize } from "../../../chain/games";
 import { server } from "../../../chain/networkState";
 import { Events } from "../Events";
@@ -82,6 +82,7 @@ function Frames(game: ToldGame) {
       <Position {...game} at={at} />
       <div>
         <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
+        {info && <ThirdPartyNotice game={info} />}
         <label>
           {t("Move {at} of {last}", { at, last })}
           <input

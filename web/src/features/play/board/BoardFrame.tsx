@@ -1,17 +1,19 @@
 import "../play.css";
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { frameBoard, type Frame, type FramedBoard } from "../../../../../sdk/board/frame";
 import type { Play, Position } from "../../../../../sdk/board/host";
 import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
+import { useKeyboardNeeded } from "./keyboard";
 
-// The server's content security policy cannot restrict frames to a path, because the server does not know its public
-// host name. This additional policy limits frames to `/boards/`.
+// The server's content security policy limits frames to this site and its files origin. This additional policy limits
+// them to the path `/boards/`.
 document.head.append(
   Object.assign(document.createElement("meta"), {
     httpEquiv: "content-security-policy",
-    content: `frame-src ${location.origin}/boards/`,
+    content: "frame-src *:*/boards/",
   }),
 );
 
@@ -26,16 +28,21 @@ interface BoardFrameProps {
   readonly isBot?: boolean;
 }
 
-/** Renders a game's board in a sandboxed iframe. */
+/**
+ * Renders a game's board in a sandboxed iframe. The frame is removed while the web app needs the keyboard. Afterwards,
+ * the board is loaded again and receives the current position, which includes the seat's secret note.
+ */
 export function BoardFrame({ board, position, earlier, play, isBot = false }: BoardFrameProps) {
   const [box, framed, latest] = [
     useRef<HTMLDivElement>(null),
     useRef<FramedBoard | undefined>(undefined),
     useRef(play),
   ];
-  const hasEscaped = useSignal(false);
+  const [hasEscaped, isPaused] = [useSignal(false), useKeyboardNeeded()];
   latest.current = play;
   useLayoutEffect(() => {
+    if (isPaused !== false || hasEscaped.value) return undefined;
+    framed.current?.close();
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
       ...{ url: `/boards/${board}`, isBot, language: language() },
@@ -43,13 +50,16 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
       onEscape: () => (hasEscaped.value = true),
     });
     box.current?.append(frame);
-    return framed.current.close;
-  }, [board]);
+    // Keep the connection open, so that a move that the board has already sent still arrives.
+    return () => frame.remove();
+  }, [board, isPaused]);
+  useLayoutEffect(() => () => framed.current?.close(), []);
   useLayoutEffect(() => {
     for (const each of [earlier, position]) if (each !== undefined) framed.current?.show(each);
-  }, [board, JSON.stringify(position)]);
+  }, [board, isPaused, JSON.stringify(position)]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
+      {isPaused && !isBot && <p class="muted">{t("The board is hidden so that it cannot read what you type.")}</p>}
       {hasEscaped.value && (
         <p class="problem" role="alert">
           {t("This game tried to navigate away and was closed.")}
@@ -59,7 +69,11 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
   );
 }
 
-/** Phishing warning that is displayed below every board that accepts input. */
+/** Phishing warning. It is outside the board's frame, so the board cannot cover it. */
 export const BoardNotice = () => (
   <small>{t("Games run their developer’s code. Never enter your recovery phrase here.")}</small>
 );
+
+/** Shows `BoardNotice` unless the game is one of the site's own samples, which have a name as their path. */
+export const ThirdPartyNotice = ({ game }: { readonly game: HostedGame }) =>
+  game.path === `${game.id}` ? <BoardNotice /> : null;

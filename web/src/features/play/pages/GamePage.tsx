@@ -1,8 +1,10 @@
 import "../play.css";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { Page, Rating } from "../../../../../protocol/api/indexerApi";
+import { ServerError } from "../../../../../sdk/site/server";
 import { remembered } from "../../../account/remembered";
 import { NoSuchPage } from "../../../ui/NoSuchPage";
+import { formatError } from "../../../chain/errorMessages";
 import { readyNetwork } from "../../../chain/networkState";
 import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
@@ -20,6 +22,7 @@ export function GamePage({ id }: { readonly id: string }) {
   const query = useGame(id);
   const game = query.value;
   if (query.failure === "UNKNOWN") return <NoSuchPage />;
+  if (query.failure === "SAMPLES_ONLY") return <NoSuchPage title={formatError(new ServerError(query.failure))} />;
   if (game === undefined) return <Pending of={query} />;
   const { manifest } = game;
   return (

@@ -11,6 +11,7 @@ import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { localize } from "../../../chain/games";
 import { PlayerLink } from "../../../account/PlayerLink";
+import { ThirdPartyNotice } from "../board/BoardFrame";
 import { backPath } from "../tablePaths";
 import { Clock } from "./Clock";
 
@@ -56,6 +57,7 @@ export function TableFrame({ game, owners, seat, stake, turn, menu, chat, board,
       </div>
       <ul class="seats">{seats.filter((_, at) => at !== seat)}</ul>
       <div class="table-board">{board}</div>
+      <ThirdPartyNotice game={game} />
       {seat !== undefined && <ul class="seats">{seats[seat]}</ul>}
       {children}
     </div>

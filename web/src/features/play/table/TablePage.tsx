@@ -6,7 +6,7 @@ import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { playsAt, seatOf, type PlayerAccount } from "../../../../../sdk/site/playerAccount";
 import { PostedApi } from "../../../../../sdk/site/postedApi";
-import type { ServerError } from "../../../../../sdk/site/server";
+import { ServerError } from "../../../../../sdk/site/server";
 import { apiOf } from "../../../../../sdk/site/siteL2";
 import { knownPlayer, playOnHere, player } from "../../../account/player";
 import { readyNetwork, requireNetwork, server } from "../../../chain/networkState";
@@ -87,6 +87,7 @@ function AtTable({ name }: { readonly name: string }) {
       return (
         <Notice title={t("This site cannot display this table.")}>
           <p>{t("Its game has no board on this site, or its wager is in an unsupported token.")}</p>
+          {requireNetwork().filesOrigin === undefined && <p>{formatError(new ServerError("SAMPLES_ONLY"))}</p>}
         </Notice>
       );
     case "failed":
@@ -115,7 +116,7 @@ async function sceneOf(name: string): Promise<Scene> {
   if (session === undefined && told !== undefined && "error" in told) throw told.error;
   if (session === undefined || ![`${index}`, tableName(session)].includes(name)) return { kind: "over" };
   const game = await readGame(session.game.gameId).catch((error: ServerError) => {
-    if (error.code !== "UNKNOWN") throw error;
+    if (error.code !== "UNKNOWN" && error.code !== "SAMPLES_ONLY") throw error;
   });
   if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
   const found = await seatedIn(game, session, isTold ? undefined : posted);

@@ -21,6 +21,9 @@ const MARK = `● ${t("Your move")} · `;
 
 export const isMuted = signal(localStorage.getItem("muted") !== null);
 
+/** True while the player is being alerted to their turn. */
+export const isTurnAlerted = signal(false);
+
 export function mute(muted: boolean): void {
   isMuted.value = muted;
   if (muted) localStorage.setItem("muted", "");
@@ -44,12 +47,14 @@ export function useTurnAlert(isDue: boolean, game: string): void {
     const titles = new MutationObserver(mark);
     const timer = setTimeout(() => {
       mark();
+      isTurnAlerted.value = true;
       titles.observe(document.head, { childList: true, subtree: true });
       sound("turn");
       if (document.hidden) notify(game);
     }, SETTLE_MS);
     return () => {
       clearTimeout(timer);
+      isTurnAlerted.value = false;
       titles.disconnect();
       document.title = document.title.replace(MARK, "");
     };

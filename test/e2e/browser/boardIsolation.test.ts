@@ -1,0 +1,174 @@
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect } from "chai";
+import { launch, type Browser, type LaunchOptions, type Page } from "puppeteer-core";
+import { until as untilTrue } from "../../../devnet/site/passTime";
+import { ensureBuilt } from "../../../tools/build/targets.cjs";
+import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
+import { findChromium } from "./chromium";
+import { findFirefox } from "./firefox";
+import { SLOW } from "./holder";
+
+// These tests use Puppeteer, because Playwright cannot drive an unmodified Firefox.
+
+const BOARD = readFileSync(join(__dirname, "hostileBoard.html"));
+const FIREFOX_PREFERENCES = {
+  // Puppeteer turns off the site isolation that Firefox has by default.
+  "fission.webContentIsolationStrategy": 1,
+  // The JSON viewer would replace an error response with a page of its own.
+  "devtools.jsonview.enabled": false,
+};
+const BROWSERS: Readonly<Record<string, readonly [path: string | undefined, options: LaunchOptions]>> = {
+  Chromium: [
+    findChromium(),
+    { headless: "shell", args: ["--site-per-process", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])] },
+  ],
+  Firefox: [findFirefox(), { browser: "firefox", extraPrefsFirefox: FIREFOX_PREFERENCES }],
+};
+
+/** What a board has reported to the page. The board sends these messages only for the tests. */
+interface Report {
+  readonly type: string;
+  readonly value?: unknown;
+}
+
+for (const [name, [executablePath, options]] of Object.entries(BROWSERS)) {
+  describe(`A hostile board in ${name}`, () => {
+    let [browser, page, site] = [] as unknown as [Browser, Page, OriginsScene];
+    let foreign = "";
+    /** Everything that has reached the foreign server. */
+    const leaks: string[] = [];
+    const server = createServer(({ url = "" }, response) => response.end(`${leaks.push(url)}`));
+    // Only Chromium can block WebRTC. See docs/security/known-issues.md.
+    const stun = createSocket("udp4").on("message", () => name === "Chromium" && leaks.push("WebRTC"));
+
+    const until = (condition: string) => page.waitForFunction(condition, { polling: 50 });
+    const reports = async (type: string): Promise<readonly unknown[]> =>
+      ((await page.evaluate("reports")) as Report[]).filter((each) => each.type === type).map(({ value }) => value);
+    const report = async (type: string, count = 1): Promise<unknown> => {
+      await until(`reports.filter(({ type }) => type === "${type}").length >= ${count}`);
+      return (await reports(type))[count - 1];
+    };
+    /** Calls a function of the board in the visible frame, or in the hidden frame of the practice bot. */
+    const call = (command: string, args: readonly unknown[] = [], box = ".board") =>
+      page.evaluate(
+        `document.querySelector("${box} iframe").contentWindow.postMessage(${JSON.stringify({ command, args })}, "*")`,
+      );
+    const press = async (text: string): Promise<void> => {
+      const button = `[...document.querySelectorAll("button:enabled")].find((each) => each.textContent === "${text}")`;
+      await until(button);
+      await page.evaluate(`${button}.click()`);
+    };
+    const withoutFrames = () => until('document.querySelector("iframe") === null');
+
+    before(async () => {
+      if (executablePath === undefined)
+        throw new Error(`no browser: install ${name}, or name it in the variable ${name.toUpperCase()}`);
+      server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
+      await Promise.all([
+        once(server.listen(0, "127.0.0.1"), "listening"),
+        once(stun.bind(0, "127.0.0.1"), "listening"),
+      ]);
+      foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+      site = await startOriginsScene(await ensureBuilt("web"), BOARD);
+      browser = await launch({ ...options, executablePath, timeout: SLOW.timeout });
+      page = await browser.newPage();
+      page.setDefaultTimeout(SLOW.timeout);
+      await page.evaluateOnNewDocument(
+        'if (self === top) { window.reports = []; addEventListener("message", ({ data }) => reports.push(data)); }',
+      );
+    });
+    after(async () => {
+      await Promise.all([browser.close(), site.stop()]);
+      server.close();
+      stun.close();
+    });
+    beforeEach(async () => {
+      await page.bringToFront();
+      await page.goto(`${site.origin}/play/7`);
+      await report("table");
+      await report("bot");
+    });
+
+    it("reaches nothing of the site and nothing outside, and is closed if it navigates [WEBAPP-11]", async () => {
+      await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
+      expect(await report("attack")).to.deep.equal([]);
+      await call("leave", [`http://${foreign}/boards/${site.cid}`], ".bot");
+      await call("leave", [`${site.filesOrigin}/boards/${site.cid}?again`]);
+      await until('document.querySelector(".board iframe") === null');
+      expect(leaks).to.deep.equal([]);
+    });
+
+    it("gets status 403 when it is opened as a page [WEB-11]", async () => {
+      // The browser has just cached this board for its frame.
+      const statuses: number[] = [];
+      const record = ({ url, headers }: IncomingMessage, response: ServerResponse): void => {
+        if (url?.startsWith("/boards/") && headers["sec-fetch-dest"] === "document")
+          response.once("finish", () => statuses.push(response.statusCode));
+      };
+      site.web.server.on("request", record);
+      for (const [at, origin] of [site.filesOrigin, site.origin].entries()) {
+        // Firefox does not always report a navigation to a sandboxed page, so this waits for the server's response.
+        (await browser.newPage()).goto(`${origin}/boards/${site.cid}`).catch(() => undefined);
+        await untilTrue("the response", async () => statuses.length > at);
+      }
+      expect(statuses).to.deep.equal([403, 403]);
+    });
+
+    it("captures nothing that is typed into a field, and returns with its state and secret [WEBAPP-16]", async () => {
+      await call("ask", [{ type: "play", move: "0x04", note: "0x5ec7" }]);
+      const position = await report("table", 2);
+      expect(position).to.include({ note: "0x5ec7" });
+      await press("Sign in");
+      await until('document.querySelector("dialog button")');
+      await press("Use my recovery phrase");
+      await withoutFrames();
+      await page.click("dialog textarea");
+      await page.keyboard.type("a secret");
+      expect(await page.evaluate('document.querySelector("dialog textarea").value')).to.equal("a secret");
+      await press("Cancel");
+      expect(await report("table", 3)).to.deep.equal(position);
+    });
+
+    it("loses the keyboard to a text field that is added or revealed anywhere [WEBAPP-16]", async () => {
+      await page.evaluate('document.body.append(Object.assign(document.createElement("div"), { id: "added" }))');
+      const fields = ['<input id="field">', '<p id="field" contenteditable>&nbsp;</p>'];
+      for (const [round, html] of fields.entries()) {
+        await page.evaluate(`added.hidden = true; added.innerHTML = '${html}'`);
+        for (const box of [".board", ".bot"]) await call("grab", [], box);
+        await report("grab", 2 * round + 2);
+        await page.evaluate("added.hidden = false");
+        await withoutFrames();
+        await page.click("#field");
+        await page.keyboard.type("secret");
+        expect(await page.evaluate("field.value ?? field.textContent")).to.include("secret");
+        await page.evaluate("field.remove()");
+        await Promise.all([report("table", round + 2), report("bot", round + 2)]);
+      }
+      expect(await reports("key")).to.deep.equal([]);
+    });
+
+    it("cannot keep the keyboard from a dialog [WEBAPP-16]", async () => {
+      await page.click(".board");
+      await call("grab");
+      await report("grab");
+      await press("Sign in");
+      await until('document.querySelector("dialog button")');
+      await withoutFrames();
+      await page.keyboard.press("Escape");
+      await report("table", 2);
+      expect(await reports("key")).to.deep.equal([]);
+    });
+
+    it("does not freeze the page while it spins [WEBAPP-11]", async () => {
+      await call("spin");
+      await press("Sign in");
+      await until('document.querySelector("dialog button")');
+      expect(await reports("spin")).to.deep.equal([]);
+    });
+  });
+}
