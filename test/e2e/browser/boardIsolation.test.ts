@@ -5,30 +5,25 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
-import { launch, type Browser, type LaunchOptions, type Page } from "puppeteer-core";
+import { launch, type Browser, type Page } from "puppeteer-core";
 import { until as untilTrue } from "../../../devnet/site/passTime";
 import { ensureBuilt } from "../../../tools/build/targets.cjs";
 import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
 import { findChromium } from "./chromium";
-import { findFirefox } from "./firefox";
+import { startFirefox } from "./firefox";
 import { SLOW } from "./holder";
 
 // These tests use Puppeteer, because Playwright cannot drive an unmodified Firefox.
 
 const BOARD = readFileSync(join(__dirname, "hostileBoard.html"));
-const FIREFOX_PREFERENCES = {
-  // Puppeteer turns off the site isolation that Firefox has by default.
-  "fission.webContentIsolationStrategy": 1,
-  // The JSON viewer would replace an error response with a page of its own.
-  "devtools.jsonview.enabled": false,
-};
-const BROWSERS: Readonly<Record<string, readonly [path: string | undefined, options: LaunchOptions]>> = {
-  Chromium: [
-    findChromium(),
-    { headless: "shell", args: ["--site-per-process", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])] },
-  ],
-  Firefox: [findFirefox(), { browser: "firefox", extraPrefsFirefox: FIREFOX_PREFERENCES }],
-};
+
+function startChromium(): Promise<Browser> {
+  const executablePath = findChromium();
+  if (executablePath === undefined)
+    throw new Error("no browser: install Chromium, or name it in the variable CHROMIUM");
+  const args = ["--site-per-process", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
+  return launch({ executablePath, headless: "shell", args, timeout: SLOW.timeout });
+}
 
 /** What a board has reported to the page. The board sends these messages only for the tests. */
 interface Report {
@@ -36,7 +31,7 @@ interface Report {
   readonly value?: unknown;
 }
 
-for (const [name, [executablePath, options]] of Object.entries(BROWSERS)) {
+for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: startFirefox })) {
   describe(`A hostile board in ${name}`, () => {
     let [browser, page, site] = [] as unknown as [Browser, Page, OriginsScene];
     let foreign = "";
@@ -66,8 +61,6 @@ for (const [name, [executablePath, options]] of Object.entries(BROWSERS)) {
     const withoutFrames = () => until('document.querySelector("iframe") === null');
 
     before(async () => {
-      if (executablePath === undefined)
-        throw new Error(`no browser: install ${name}, or name it in the variable ${name.toUpperCase()}`);
       server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
       await Promise.all([
         once(server.listen(0, "127.0.0.1"), "listening"),
@@ -75,7 +68,7 @@ for (const [name, [executablePath, options]] of Object.entries(BROWSERS)) {
       ]);
       foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
       site = await startOriginsScene(await ensureBuilt("web"), BOARD);
-      browser = await launch({ ...options, executablePath, timeout: SLOW.timeout });
+      browser = await start();
       page = await browser.newPage();
       page.setDefaultTimeout(SLOW.timeout);
       await page.evaluateOnNewDocument(
