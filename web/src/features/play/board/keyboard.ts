@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect } from "preact/hooks";
 /** Matches every element that accepts typed text. An input type that is not listed here counts as a text field. */
 const TEXT_FIELDS =
   "textarea, [contenteditable], input:not([type=radio], [type=checkbox], [type=range], [type=file], [type=submit])";
+const FOCUS_POLL_MS = 250;
 
 /** The dialog from which a frame last took the focus. All boards on the page stay removed until it is gone. */
 let interrupted: Element | null = null;
@@ -32,8 +33,11 @@ export function useKeyboardNeeded(): boolean | undefined {
     // A style sheet can reveal a field without any change to the document.
     for (const type of ["focusin", "resize"]) addEventListener(type, update, { signal: ended.signal });
     addEventListener("blur", () => setTimeout(checkFocus), { signal: ended.signal });
+    // Firefox does not reliably send an event when a frame in another process takes the focus.
+    const timer = setInterval(() => document.activeElement?.tagName === "IFRAME" && checkFocus(), FOCUS_POLL_MS);
     update();
     return () => {
+      clearInterval(timer);
       observer.disconnect();
       ended.abort();
     };
