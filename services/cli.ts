@@ -6,6 +6,7 @@ import { systemClock } from "../runtime/systemClock";
 import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
+import { originWarnings } from "./supervisor/siteOrigins";
 
 // Entry point of `npm run site`.
 
@@ -61,7 +62,7 @@ add("run", "run the preflight checks, then start and supervise all services", as
 }).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
 
 add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
-  const warnings: string[] = [];
+  const warnings = [...originWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
   const { doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
-import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { RpcBudget, TOTAL_CALLS_PER_SECOND, type Caller } from "../../../runtime/chain/endpoints/visitorRpc";
 import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { Budget } from "../../../services/sponsor/budget";
@@ -51,11 +51,13 @@ describe("Requests to claim a withdrawal", () => {
     });
     const node = { at: {}, replica: { ledger: { committedLeaf }, final: { batch: { state: { nextLeaf: 0 } } } } };
     const seen = { reads: 0 };
-    const fill = ROLLUP_VAULT.dynamic.encodeFunctionResult("fillOf", [ZeroAddress, isClaimed]);
+    const rpc = new RpcBudget("sponsor", TOTAL_CALLS_PER_SECOND, clock);
+    const forVisitor = (caller: Caller) => ({
+      view: async () => (rpc.spend(caller), seen.reads++, [ZeroAddress, isClaimed]),
+    });
     const exits = new Exits({
-      ...{ db, clock, config, budget: new Budget(db, config, clock), account: { costOf: async () => GWEI } },
+      ...{ db, clock, config, budget: new Budget(db, config, clock), account: { costOf: async () => GWEI, forVisitor } },
       runner: { between: async (read: (node: object) => unknown) => read(node) },
-      reader: { callAt: async () => (seen.reads++, fill) },
     } as unknown as SponsorDeps);
     const claim = (leaf: number) =>
       exits.request(leaf, new AbortController().signal).then(
@@ -76,6 +78,6 @@ describe("Requests to claim a withdrawal", () => {
     await Promise.all([1, 1, 1].map(claim));
     expect(seen.reads).to.equal(1);
     for (let leaf = 1; leaf < 300; leaf++) await claim(leaf);
-    expect([seen.reads, await claim(300), await claim(1_000)]).to.deep.equal([200, "RATE_LIMITED", "OK"]);
+    expect([await claim(300), await claim(1_000)]).to.deep.equal(["RATE_LIMITED", "OK"]);
   });
 });

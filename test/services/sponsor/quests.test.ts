@@ -31,7 +31,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
 
   /** Player `n` sits at the tables from `100 * n` on. A network address can pay for three quests. */
   function scene(estimate: (key: string) => bigint = () => 100_000n, succeeded = true) {
-    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[], reads: 0 };
+    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[], readers: [] as string[] };
     const clock = { now: () => world.now, monotonic: () => world.now };
     const send = (key: string, call: Call) => {
       const deps = {
@@ -44,11 +44,13 @@ describe("The sponsor's quests on PostgreSQL", () => {
       return sendOnce(deps as unknown as SendDeps, key, call, signal);
     };
     const view = async (_abi: unknown, to: string, name: string) => {
-      world.reads++;
       if (name === "hasClaimed") return false;
       if (to === BROKEN) throw new Error("malformed answer");
       return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
     };
+    const forVisitor = ({ id }: { readonly id: string }) => ({
+      view: (...call: Parameters<typeof view>) => (world.readers.push(id), view(...call)),
+    });
     const session = async (leaf: number) => ({
       ...{ phase: "running", opening: BigInt(leaf), lifeSeconds: 1_000 * leaf, game: { gameId: 1n } },
       players: [{ owner: ownerOf(Math.floor(leaf / 100)) }],
@@ -60,7 +62,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
         { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
         clock,
       ),
-      account: { send, view, costOf: async (gas: bigint) => gas * GWEI },
+      account: { send, view, forVisitor, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);
     const sit = (leaf: number, client = `${leaf}`) =>
@@ -100,12 +102,10 @@ describe("The sponsor's quests on PostgreSQL", () => {
       .and.have.length(8 + 5);
   });
 
-  it("read the chain once per quest and player, and only a few times for one client [SPONSOR-8]", async () => {
+  it("read the chain once per quest and player, on the budget of the client that asks [SPONSOR-8]", async () => {
     const { world, sit } = scene();
     for (const leaf of [100, 100, 101, 200]) await sit(leaf);
-    expect(world.reads).to.equal(3);
-    for (let player = 3; player < 40; player++) await sit(100 * player, "thief").catch(() => undefined);
-    expect(world.reads).to.equal(3 + 15);
+    expect(world.readers).to.deep.equal(["100", "100", "200"]);
   });
 
   it("count and claim for others while one table's rules fail", async () => {
