@@ -148,6 +148,7 @@ chains:
 #     # See docs/specification/sequencer.md#quotas.
 #     quotas:
 #       # Percentage of the capacity that one signer, and one IP address, can use without a stake of their own.
+#       # One client can use half of its address's share.
 #       signerPercent: 2
 #       ipPercent: 25
 #       # Unused quota accumulates for up to this many seconds.
@@ -159,9 +160,9 @@ chains:
 #     # less than an hour per move, so its players must trust this sequencer with their wagers. Assets that are not
 #     # listed cannot be wagered at fast tables.
 #     fastStakes: [{ asset: 0, stake: 0.01 }]
-#     # Maximum number of transactions per second from one IP address. An IPv6 /48 counts as eight addresses. This
-#     # limit is checked first.
-#     perIp: 500
+#     # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
+#     # address. All clients at one address may send four times as many. This limit is checked first.
+#     perClient: 500
 #     # Number of threads that recover the signers of transactions.
 #     threads: 2
 #     # Number of threads that compute KZG proofs for blobs. On a platform without the native KZG library, a blob takes

@@ -18,6 +18,12 @@ const PORT = 7_480;
 const NOWHERE = "http://127.0.0.1:9";
 export const NAME = "local network";
 
+/** The URLs of a site's web server and sequencer. */
+interface Upstreams {
+  readonly url: string;
+  readonly sequencer: string;
+}
+
 const STEPS = ["the contracts", "relayers and game server"] as const;
 
 /**
@@ -32,8 +38,8 @@ export interface Front {
   readonly respondedAt: number;
   /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
-  /** Starts forwarding requests to the site's web server. */
-  open(site: string, controls: Controls): Promise<void>;
+  /** Starts forwarding requests to the site: those under `/rollup` to its sequencer, and all others to its web server. */
+  open(site: Upstreams, controls: Controls): Promise<void>;
   /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;
   /** Reports to the web app that the account `owner` is a bot. */
@@ -49,7 +55,7 @@ export async function startFront(port = PORT): Promise<Front> {
   const [chosen, appDirectory] = await Promise.all([freePort(port), ensureBuilt("web")]);
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
-  let opened: { readonly site: string; readonly controls: Controls } | undefined;
+  let opened: { readonly site: Upstreams; readonly controls: Controls } | undefined;
   const own = await buildWeb(
     {
       ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory, network: () => network },
@@ -64,7 +70,7 @@ export async function startFront(port = PORT): Promise<Front> {
   const agent = new Agent({ keepAlive: true, timeout: 4_000 });
   const server = createServer((asked, response) => {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
-    else pass(asked, response, opened.site, agent);
+    else pass(asked, response, upstreamOf(asked, opened.site), agent);
   });
   // Match the web server's timeout, or a busy client could send a request on a connection that is being closed.
   server.keepAliveTimeout = own.server.keepAliveTimeout;
@@ -72,7 +78,7 @@ export async function startFront(port = PORT): Promise<Front> {
   server.on("upgrade", (asked, socket) => {
     if (opened === undefined) return socket.destroy();
     tunnels.add(socket.once("close", () => tunnels.delete(socket)));
-    return tunnel(asked, socket, opened.site);
+    return tunnel(asked, socket, upstreamOf(asked, opened.site));
   });
   await once(server.listen(chosen, "127.0.0.1"), "listening");
   await (await fetch(`http://127.0.0.1:${chosen}`)).text();
@@ -81,7 +87,7 @@ export async function startFront(port = PORT): Promise<Front> {
     respondedAt: Date.now(),
     done: (name) => steps.forEach((step) => (step.done ||= step.name === name)),
     async open(site, controls) {
-      network = (await (await fetch(`${site}/network`)).json()) as ReadyNetwork;
+      network = (await (await fetch(`${site.url}/network`)).json()) as ReadyNetwork;
       opened = { site, controls };
     },
     moved(seconds) {
@@ -98,6 +104,9 @@ export async function startFront(port = PORT): Promise<Front> {
     },
   };
 }
+
+const upstreamOf = ({ url = "" }: IncomingMessage, site: Upstreams): string =>
+  /^\/rollup([/?]|$)/.test(url) ? site.sequencer : site.url;
 
 function pass(asked: IncomingMessage, response: ServerResponse, site: string, agent: Agent): void {
   const { method, url: path, headers } = asked;

@@ -19,6 +19,8 @@ import { until } from "./passTime";
 export interface LocalSite {
   /** The URL of the site's web server. */
   readonly url: string;
+  /** The URL of the site's sequencer. */
+  readonly sequencer: string;
   /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
   listening(): Promise<void>;
   /** Resolves when all services report that they are ready. */
@@ -86,6 +88,7 @@ export async function startLocalSite(
     );
   return {
     ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
+    sequencer: `http://127.0.0.1:${options.sitePort}`,
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};
       if (pid === undefined) throw new Error(`${service} does not run`);

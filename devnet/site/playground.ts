@@ -95,7 +95,7 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     const [network] = await Promise.all([deployed.start(), site.ready()]);
     const gifts = new Mutex();
     const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestFunds(network, tokens, address));
-    await webApp.open(site.url, {
+    await webApp.open(site, {
       giveTestFunds: fund,
       passDays: (days) => passTime(network, days * 86_400, webApp.moved),
     });

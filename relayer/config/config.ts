@@ -69,8 +69,8 @@ export interface SequencerConfig {
    * The maximum wager at a fast table (one with turns shorter than an hour), by asset, in the asset's smallest unit.
    */
   readonly fastStakes: ReadonlyMap<number, bigint>;
-  /** The maximum number of transactions per second from one IP address. */
-  readonly perIp: number;
+  /** The maximum number of transactions per second from one client. An IP address may send four times as many. */
+  readonly perClient: number;
   readonly threads: number;
   readonly kzgThreads: number;
   readonly receipts: number;

@@ -134,7 +134,7 @@ export const sequencerSchema = z.strictObject({
       }),
     )
     .default([{ asset: 0, stake: 0.01 }]),
-  perIp: whole(1, 1_000_000).default(500),
+  perClient: whole(1, 1_000_000).default(500),
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),
   receipts: whole(1_000, 10_000_000).default(200_000),

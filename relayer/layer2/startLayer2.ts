@@ -1,4 +1,3 @@
-import type { FastifyInstance } from "fastify";
 import { TimedOut, within } from "../../runtime/async/abort";
 import { chainOf, followsRollup, type RollupConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
@@ -8,9 +7,8 @@ import { Checkpoints } from "./replica/checkpoints";
 import type { RollupProgress } from "./follower/nodeMessages";
 import { nodeRoutes } from "./peers/nodeRoutes";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
-import { SOCKET } from "./sequencer/api/requestMessages";
-import { SocketServer } from "../../runtime/http/socketServer";
-import { forwardRequests } from "./thread/forwardRequests";
+import type { SocketServer } from "../../runtime/http/socketServer";
+import { forwardClients } from "./thread/forwardClients";
 import { Layer2Thread } from "./thread/layer2Thread";
 import { mainCalls } from "./thread/mainCalls";
 import type { MainCalls } from "./thread/threadCalls";
@@ -58,7 +56,8 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     name: NAME,
     routes: (app) => {
       nodeRoutes(app, { ...served, progress });
-      if (rollup.sequencer !== undefined && accounts.sender !== undefined) sockets = forward(app, thread, api.proxies);
+      if (rollup.sequencer !== undefined && accounts.sender !== undefined)
+        sockets = forwardClients(app, thread, api.proxies, context.clock);
     },
     check: () => within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("check", signal)),
     run: (signal) => thread.run(signal),
@@ -77,19 +76,4 @@ function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefi
       throw new HttpError(503, "BUSY", "The layer 2 thread is not responding. Try again in a few seconds.");
     });
   };
-}
-
-/** Passes the requests and socket messages of players to the sequencer. */
-function forward(app: FastifyInstance, thread: Layer2Thread, proxies: readonly string[]): SocketServer {
-  forwardRequests(app, (request) => thread.ask("request", request));
-  const sockets = new SocketServer(
-    app.server,
-    { ...SOCKET, proxies },
-    {
-      received: (client, source, text) => thread.ask("socketMessage", client, source, text),
-      closed: (client) => thread.link?.tell("socketClosed", client),
-    },
-  );
-  app.addHook("preClose", async () => sockets.close());
-  return sockets;
 }

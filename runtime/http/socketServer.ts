@@ -65,6 +65,16 @@ export interface SocketHandler {
   closed(connection: number): void;
 }
 
+/** A class of clients whose connections have their own limits, which other clients cannot use up. */
+export interface SocketLane {
+  /** Returns the sender of an upgrade request if it belongs to the lane, and otherwise undefined. */
+  readonly identify: (request: IncomingMessage, client: Client) => Client | undefined;
+  readonly maxBytes: number;
+  readonly maxConnections: number;
+  /** Maximum number of connections of one client. The lane has no limit per IP address. */
+  readonly perClient: number;
+}
+
 export interface SocketSettings {
   readonly path: string;
   /** Maximum size of a client message, in bytes. */
@@ -75,7 +85,21 @@ export interface SocketSettings {
   readonly maxConnections?: number;
   readonly capacity?: ClientCapacity;
   readonly maxBuffered?: number;
+  readonly lane?: SocketLane;
 }
+
+/** The connections that share a set of limits. */
+interface Pool {
+  readonly upgrades: WebSocketServer;
+  readonly open: ClientCounter;
+  readonly maxConnections: number;
+}
+
+const poolOf = (maxPayload: number, maxConnections: number, capacity: ClientCapacity): Pool => ({
+  upgrades: new WebSocketServer({ noServer: true, maxPayload, autoPong: false }),
+  open: new ClientCounter(capacity),
+  maxConnections,
+});
 
 interface Connection {
   readonly socket: WebSocket;
@@ -92,10 +116,9 @@ interface Connection {
  * interpreting them.
  */
 export class SocketServer {
-  private readonly upgrades: WebSocketServer;
+  private readonly pools: readonly Pool[];
   private readonly connections = new Map<number, Connection>();
   private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
-  private readonly open: ClientCounter;
   private count = 0;
 
   constructor(
@@ -103,11 +126,15 @@ export class SocketServer {
     private readonly settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
-    this.open = new ClientCounter(settings.capacity ?? CAPACITY);
-    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.maxBytes, autoPong: false });
-    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) =>
-      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, client, request)),
-    );
+    const { maxBytes, maxConnections = MAX_CONNECTIONS, capacity = CAPACITY, lane } = settings;
+    const common = poolOf(maxBytes, maxConnections, capacity);
+    const own = lane && poolOf(lane.maxBytes, lane.maxConnections, { perClient: lane.perClient, perAddress: Infinity });
+    this.pools = own === undefined ? [common] : [common, own];
+    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) => {
+      const member = lane?.identify(request, client);
+      const pool = (member && own) ?? common;
+      pool.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, member ?? client, request, pool));
+    });
   }
 
   /** Sends a text on those of the connections that are still open. */
@@ -135,14 +162,13 @@ export class SocketServer {
   close(): void {
     clearInterval(this.pulse);
     for (const { socket } of this.connections.values()) socket.terminate();
-    this.upgrades.close();
+    for (const { upgrades } of this.pools) upgrades.close();
   }
 
-  private add(socket: WebSocket, client: Client, request: IncomingMessage): void {
+  private add(socket: WebSocket, client: Client, request: IncomingMessage, { open, maxConnections }: Pool): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
-    const { maxConnections = MAX_CONNECTIONS } = this.settings;
-    const release = this.open.total < maxConnections ? this.open.acquire(client) : undefined;
+    const release = open.total < maxConnections ? open.acquire(client) : undefined;
     if (release === undefined) return socket.close(TOO_MANY, "too many");
     const id = this.count++;
     const connection: Connection = { socket, client, alive: true, untaken: [], taken: Promise.resolve() };

@@ -5,6 +5,7 @@ import type { Signatures } from "../keys/channelKey";
 import { nobleSignatures } from "../keys/nobleSignatures";
 import { L2Account } from "../layer2/l2Account";
 import { SequencerApi, type LeafNamed, type L2Holder, type L2Session } from "../layer2/sequencerApi";
+import type { L2Venue } from "../layer2/l2Domain";
 import { keySigner, type L2Signer } from "../layer2/l2Signer";
 import type { SessionId } from "../layer2/terms";
 import { after } from "./layer1";
@@ -66,6 +67,8 @@ export interface PlayerAccount {
    * or was due to expire within a day.
    */
   readonly budget: bigint;
+  /** The rollup that the session key signs for. */
+  readonly venue: L2Venue;
   /** Signs a text with the session key (EIP-191). Returns the 64-byte signature (EIP-2098) in hex. */
   signText(text: string): Promise<string>;
 }
@@ -207,8 +210,8 @@ export async function returning(
   const [known, name] = [clients.get(keys) ?? new Map<string, L2Account>(), `${chosen.index} ${key.address}`];
   const client = known.get(name) ?? new L2Account(api, chosen.index, signer);
   clients.set(keys, known.set(name, client));
-  const { signText } = signer;
-  return { address: owner, api, account: client, balance: balance.index, key: key.address, budget, signText };
+  const [{ signText }, venue] = [signer, venueOf(network)];
+  return { address: owner, api, account: client, balance: balance.index, key: key.address, budget, venue, signText };
 }
 
 /** Revokes the session key on layer 2 and deletes it from this browser. */

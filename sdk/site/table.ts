@@ -2,6 +2,7 @@ import { getBytes, hexlify } from "ethers";
 import type { TableSettings } from "../../protocol/api/lobby";
 import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { BoardError } from "../../protocol/game/tableProtocol";
+import { encodeSigned } from "../../protocol/layer2/transactions/transactions";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
 import { SdkError } from "../errors";
@@ -9,8 +10,11 @@ import { parseSession, type L2Session, type SequencerApi } from "../layer2/seque
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
-import { ignoreRejection, playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
+import { impatient } from "./impatient";
+import { playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
+import type { SeatLane } from "./seatLane";
+import type { Server } from "./server";
 import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
@@ -22,7 +26,8 @@ const POLL_MS = 500;
  */
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
-const MAX_PAUSE_MS = 8_000;
+/** The longest pause after a failure for a seated player, and for a spectator, in milliseconds. */
+const [RETRY_MS, MAX_PAUSE_MS] = [1_000, 8_000];
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
@@ -92,7 +97,9 @@ export interface TableOptions {
   /** A client for the sequencer. */
   readonly api: SequencerApi;
   /** The signed-in player. Omit it to watch as a spectator. */
-  readonly player?: Pick<PlayerAccount, "account" | "key"> | undefined;
+  readonly player?:
+    | (Pick<PlayerAccount, "account" | "key"> & Partial<Pick<PlayerAccount, "venue" | "signText">>)
+    | undefined;
   /** The session to follow. */
   readonly session: SessionId;
   /**
@@ -145,6 +152,9 @@ export class Table {
   private signed: { readonly for: SavedMove; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
   private heldSince: number | undefined;
   private isForceWanted = false;
+  /** The time before which a failure does not cause another request to the sponsor, as by `performance.now`. */
+  private forceAt = 0;
+  private lane: SeatLane | undefined;
   /**
    * True if the session must be fetched from the sequencer in the next step. It stays false after this player's own
    * changes, which saves a request.
@@ -155,7 +165,10 @@ export class Table {
 
   /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
-    this.posted = new PostedWatch(options.rules, options.forcing ?? {}, () => this.now());
+    const sources: { -readonly [Name in keyof PostedSources]: PostedSources[Name] } = { ...options.forcing };
+    const [isHurried, onLate] = [() => this.view.phase === "playing", () => this.compare()];
+    if (sources.posted) sources.posted = impatient(sources.posted, isHurried, onLate);
+    this.posted = new PostedWatch(options.rules, sources, () => this.now());
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }
 
@@ -165,8 +178,32 @@ export class Table {
    *
    * An `SdkError`, such as a failed sequencer request, is reported in the view and the step is retried. Any other error
    * is thrown.
+   *
+   * @param server The site that `api` belongs to. If it is given and has a seat lane, a seated player obtains a seat
+   *   token and plays through that lane, so that other traffic cannot delay the moves.
    */
-  async follow(signal: AbortSignal): Promise<void> {
+  async follow(signal: AbortSignal, server?: Server): Promise<void> {
+    const opening = this.openLane(server).catch(() => undefined);
+    // Give the lane a moment to load, so that a stored token already applies to the first request.
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    await Promise.race([opening, new Promise((resolve) => (timer = setTimeout(resolve, RETRY_MS)))]);
+    clearTimeout(timer);
+    await this.run(signal).finally(() => void opening.then(() => this.lane?.stop(!signal.aborted)));
+  }
+
+  private async openLane(server: Server | undefined): Promise<void> {
+    const { key, venue, signText } = this.options.player ?? {};
+    if (!server || !key || !venue || !signText) return;
+    const { SeatLane } = await import("./seatLane");
+    this.lane = new SeatLane({
+      ...{ ...this.options, server, player: { key, venue, signText } },
+      isSeated: () => this.view.seat !== undefined && !this.view.isElsewhere && !this.view.isPaid,
+      onChange: (pushed) => this.receive(pushed, true),
+    });
+    await this.lane.start();
+  }
+
+  private async run(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
     this.saved = parseSavedMoves(await this.options.store.get(this.name));
     for (let failures = 0, failingSince = 0; !signal.aborted;) {
@@ -181,7 +218,11 @@ export class Table {
         this.explain(error);
         await this.goByPosted();
         const isLate = performance.now() - failingSince >= (this.options.forcing?.afterMs ?? Infinity);
-        if (isLate || this.isForceWanted) await this.force();
+        if ((isLate || this.isForceWanted) && this.pending && performance.now() >= this.forceAt) {
+          // Do not wait for the sponsor, because the sequencer is tried again in a second.
+          this.forceAt = performance.now() + MAX_PAUSE_MS;
+          void this.force();
+        }
       }
       if ((this.view.phase === "gone" || this.view.isPaid) && this.posted.table === undefined) return;
       if (!again) await this.pause(this.pauseMs(failures));
@@ -226,12 +267,17 @@ export class Table {
    *   newer than the known state.
    */
   poll(pushed?: unknown): void {
+    // The seat lane reports every change first, so a second report of it is no reason to fetch the session.
+    this.receive(pushed, pushed === undefined || this.lane?.isLive !== true);
+  }
+
+  private receive(pushed: unknown, mayFetch: boolean): void {
     const session = parseSession(pushed);
     const last = this.pushed ?? this.view.session;
     // Accept a pushed session only if it is newer. A timeout does not count as a move, so it causes a fetch instead.
     if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
       this.pushed = session;
-    else this.isOld = true;
+    else this.isOld ||= mayFetch;
     this.wake();
   }
 
@@ -243,8 +289,12 @@ export class Table {
 
   /** Retries the pending move now and, if the sequencer fails again, forces it without waiting for `afterMs`. */
   forceNow(): void {
-    this.isForceWanted = true;
+    [this.isForceWanted, this.forceAt] = [true, 0];
     this.wake();
+  }
+
+  private get api(): SequencerApi {
+    return this.lane?.api ?? this.options.api;
   }
 
   private get name(): string {
@@ -261,10 +311,11 @@ export class Table {
   }
 
   private pauseMs(failures: number): number {
-    const { differs, awaitsCertificate, phase, isPaid } = this.view;
-    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MAX_PAUSE_MS);
-    if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return this.isTold ? CERTIFICATE_MS : POLL_MS;
-    return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
+    const { differs, awaitsCertificate, phase, isPaid, seat } = this.view;
+    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), seat === undefined ? MAX_PAUSE_MS : RETRY_MS);
+    const isTold = this.isTold || this.lane?.isLive === true;
+    if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return isTold ? CERTIFICATE_MS : POLL_MS;
+    return isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
   }
 
   /**
@@ -272,7 +323,11 @@ export class Table {
    * if the next iteration should run immediately.
    */
   private async step(): Promise<boolean> {
-    const { api, session, player } = this.options;
+    // A move that is ready goes out before anything is read. A failure is reported after the reads, which may explain it.
+    const [{ session, player }, { api, pending }] = [this.options, this];
+    const isReady = pending !== undefined && (pending.reveals !== true || this.posted.isFast) && !this.view.differs;
+    const sent = isReady ? this.send() : undefined;
+    await sent?.catch(() => undefined);
     const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
     // Read the posted state first, because an honest sequencer is never behind a batch posted before it was queried.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
@@ -297,9 +352,10 @@ export class Table {
     else {
       const wasMover = this.pending !== undefined;
       await this.take(found);
+      this.lane?.maintain();
       // The player who moved last settles immediately. The others settle on a later step, in case that player has left.
       if (this.view.phase === "over" && (wasMover || phase === "over")) return this.settle();
-      await this.send();
+      await (sent !== undefined && this.pending === pending ? sent : this.send());
     }
     return false;
   }
@@ -407,7 +463,7 @@ export class Table {
       if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
       throw new SdkError("L2_REJECTED", { context: { error: "BUSY" } });
     }
-    const [result] = await this.options.api.submit([signed.bytes]);
+    const [result] = await this.api.submit([signed.bytes]);
     if (result === undefined || !("status" in result)) throw new SdkError("L2_REJECTED", { context: { ...result } });
     signed.acknowledgedAt = performance.now();
   }
@@ -427,11 +483,12 @@ export class Table {
 
   /** Settles the session, which pays out the pot. One player's call pays all players. */
   private async settle(): Promise<boolean> {
-    const { player, session } = this.options;
     if (this.view.seat === undefined) return false;
     this.isOld = true;
     // The sequencer rejects this if another player settled first, or while moves are halted.
-    return (await player?.account.settle(session).catch(ignoreRejection)) !== undefined;
+    const transaction = { kind: "SessionSettle", session: this.options.session.index } as const;
+    const [result] = await this.api.submit([encodeSigned({ transaction, signature: undefined })]);
+    return result !== undefined && "status" in result;
   }
 
   /**

@@ -34,8 +34,9 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
 type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold">;
 
 /**
- * Runs `table.follow` and feeds it the changes that the site pushes over a WebSocket. While the socket is down, the
- * table polls and the socket is reconnected. Resolves when the session has ended or `signal` is aborted.
+ * Runs `table.follow` with the site's seat lane, and feeds it the changes that the site pushes over a WebSocket. While
+ * no socket is up, the table polls and the sockets are reconnected. Resolves when the session has ended or `signal` is
+ * aborted.
  *
  * @param session The session that `table` follows.
  */
@@ -49,7 +50,7 @@ export async function watch(server: Server, table: Watched, session: SessionId, 
       await pause(RETRY_MS, ended.signal);
     }
   };
-  await Promise.all([table.follow(signal).finally(() => ended.abort()), listening()]);
+  await Promise.all([table.follow(signal, server).finally(() => ended.abort()), listening()]);
 }
 
 function listen(server: Server, table: Watched, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {

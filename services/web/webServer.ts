@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { SEATS_PATH } from "../../protocol/api/seats";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
@@ -130,6 +131,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
+  // A site with a seat lane routes /rollup past this process, which cannot carry the lane's WebSocket.
+  app.post(SEATS_PATH, async () => {
+    throw notFound("NO_SEAT_LANE", "This site has no seat lane. Play without a seat token.");
+  });
   const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);

@@ -4,6 +4,7 @@ import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager 
 import type { SequencerConfig } from "../../config/config";
 import type { Layer2Store } from "../layer2Store";
 import { RelayerError } from "../../../runtime/errors";
+import type { Tokens } from "../../../runtime/http/tokens";
 import { addRollupRoutes } from "./api/layer2Routes";
 import { SubmissionRate } from "./api/submissionRate";
 import { Layer2Socket, type SendText } from "./api/layer2Socket";
@@ -38,6 +39,8 @@ export interface SequencerRunDeps {
   readonly runner: Pick<RollupRunner, "node" | "between" | "batches" | "readers">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
+  /** Issues seat tokens. Without it, the sequencer has no seat lane. */
+  readonly tokens?: Tokens | undefined;
 }
 
 export interface RunningSequencer {
@@ -82,13 +85,14 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     send: true,
   });
   const archive = new ReplicaArchive(runner, crypto, view, clock);
-  const rate = new SubmissionRate(config.perIp, 4 * config.perIp, clock);
+  const rate = new SubmissionRate(config.perClient, 4 * config.perClient, clock);
+  const seats = deps.tokens && { tokens: deps.tokens, clock };
   return {
     sequencer,
     routes: (app) =>
       addRollupRoutes(
         app,
-        { chainId, rollup, mode: config.mode, fastStakes: config.fastStakes, sequencer, archive },
+        { chainId, rollup, mode: config.mode, fastStakes: config.fastStakes, sequencer, archive, seats },
         rate,
       ),
     sockets: (send) => new Layer2Socket({ sequencer, rate, send }),

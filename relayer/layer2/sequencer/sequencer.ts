@@ -7,7 +7,7 @@ import { orAborted } from "../../../runtime/async/abort";
 import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
-import { RateLimit } from "../../../runtime/http/rateLimit";
+import { SourceLimit } from "./intake/source";
 import { admitSeat } from "./intake/tablePolicy";
 import { Shares } from "./quotas/shares";
 import type { Priority } from "./batches/workBudget";
@@ -66,17 +66,16 @@ const MAX_RETRY_MS = 15_000;
 /** Amount of work executed before yielding to the event loop, in units of one transfer. */
 const CHUNK = 64;
 /**
- * Rate limit, across all sources, on searches for the nonce that an invalid signature was made for. Each search costs
+ * Rate limits, per source and in total, on searches for the nonce that an invalid signature was made for. Each search costs
  * up to 16 signature recoveries in the execution thread.
  */
-const SEARCHES_PER_SECOND = 20;
-const SEARCHES_AT_ONCE = 100;
+const SEARCHES = { perSecond: 2.5, burst: 25, clientsPerAddress: 2 };
+const ALL_SEARCHES = { perSecond: 20, burst: 200 };
 /**
  * Per-source rate limit on signature recoveries in the execution thread. They are needed when a transaction's nonce or
  * leaves changed during verification.
  */
-const RECOVERIES_PER_SECOND = 50;
-const RECOVERIES_AT_ONCE = 100;
+const RECOVERIES = { perSecond: 50, burst: 100, clientsPerAddress: 4 };
 /** Maximum number of executed chunks that may be waiting to be written to disk. */
 const MAX_CHUNKS = 16;
 
@@ -93,7 +92,7 @@ export class Sequencer {
   private readonly recovery: Recovery;
   private readonly sealer: Sealer;
   private readonly listeners = new Set<(notification: SequencerNotification) => void>();
-  private readonly searches: RateLimit;
+  private readonly searches: SourceLimit;
   /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
@@ -116,11 +115,11 @@ export class Sequencer {
     };
     this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
     this.sealer = new Sealer(options, deps, progress, (changes) => this.publish({ receipts: [], changes }));
-    this.searches = new RateLimit(SEARCHES_PER_SECOND, SEARCHES_AT_ONCE, deps.clock);
+    this.searches = new SourceLimit(SEARCHES, deps.clock, ALL_SEARCHES);
     this.intake = new Intake({
       ...deps,
       searches: this.searches,
-      recoveries: new RateLimit(RECOVERIES_PER_SECOND, RECOVERIES_AT_ONCE, deps.clock),
+      recoveries: new SourceLimit(RECOVERIES, deps.clock),
       ...{ quotas, shares, rates: options.work.rates, sponsored: options.quotas.sponsored },
       mempool: this.mempool,
       pending: () => this.pending(),
@@ -416,8 +415,8 @@ export class Sequencer {
       if (execution.result === RESULT.TreeFull && hasCapacity(engine.ledger, leavesLeft + 1)) {
         return { hash, rejected: rejected("BUSY") };
       }
-      const why = diagnose(state, signed, execution.result, header.time, { ...this.deps, searches: this.searches });
-      return { hash, rejected: why };
+      const deps = { ...this.deps, searches: this.searches, source: candidate.source };
+      return { hash, rejected: diagnose(state, signed, execution.result, header.time, deps) };
     }
   }
 

@@ -1,14 +1,19 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { clientIp } from "../../../runtime/http/clientIp";
+import { TOKEN_PARAMETER } from "../../../protocol/api/tokens";
+import type { Client } from "../../../runtime/http/client";
+import { ClientCounter } from "../../../runtime/http/clientLimits";
 import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
 import { enableCors } from "../sequencer/api/cors";
+import { MAX_SEAT_BYTES, restrictSeats, senderOf } from "../sequencer/api/seatLane";
+import { isSeat } from "../sequencer/intake/source";
 
 /** A request costs one unit, plus one unit for every `UNIT_BYTES` bytes in its body. */
 const UNIT_BYTES = 4_096;
-/** Maximum request units that may be waiting for the L2 thread's response, in total (128 MB) and per IP address. */
+/** Maximum request units that may be waiting for the L2 thread's response (128 MB). The seat lane has as many again. */
 const MAX_WAITING = 32_768;
-const MAX_PER_IP = 1_024;
+const CLIENT_CAPACITY = { perClient: 1_024, perAddress: 4_096 };
+const SEAT_CAPACITY = { perClient: 8, perAddress: Infinity };
 
 /** A client's HTTP request with its complete body. `Content-Type` is the only header that is forwarded. */
 export interface ForwardedRequest {
@@ -16,6 +21,8 @@ export interface ForwardedRequest {
   readonly url: string;
   /** The client's IP address, as reported by the trusted proxies. */
   readonly ip: string;
+  /** The verified client token or seat token, if the request has one. */
+  readonly token: string | undefined;
   readonly contentType: string | undefined;
   readonly body: Uint8Array | undefined;
 }
@@ -32,22 +39,27 @@ export interface ForwardedResponse {
  */
 export function forwardRequests(
   api: FastifyInstance,
-  ask: (request: ForwardedRequest) => Promise<ForwardedResponse>,
+  ask: (request: ForwardedRequest, sender: Client) => Promise<ForwardedResponse>,
 ): void {
-  const waiting = new WaitingRequests();
+  const [clients, seats] = [new ClientCounter(CLIENT_CAPACITY), new ClientCounter(SEAT_CAPACITY)];
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
-    const { url, ip, headers } = request;
+    const sender = senderOf(request);
+    const [{ ip, token }, url] = [sender, withoutToken(request.url)];
     // Copy the body. A small Buffer is a slice of a shared pool, and a message would clone the whole pool.
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
-    const done = waiting.add(clientIp(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
-    const response = await ask({ method, url, ip, contentType: headers["content-type"], body })
+    const bytes = body?.length ?? 0;
+    if (isSeat(sender.id) && bytes > MAX_SEAT_BYTES)
+      throw new HttpError(413, "OVERSIZED", `A request with a seat token can have at most ${MAX_SEAT_BYTES} bytes.`);
+    const done = countWaiting(isSeat(sender.id) ? seats : clients, sender, 1 + Math.floor(bytes / UNIT_BYTES));
+    const response = await ask({ method, url, ip, token, contentType: request.headers["content-type"], body }, sender)
       .catch(restarting)
       .finally(done);
     if (response.contentType !== undefined) reply.type(response.contentType);
     return reply.status(response.status).send(response.body);
   };
   enableCors(api);
+  restrictSeats(api);
   void api.register(async (own) => {
     own.removeAllContentTypeParsers();
     own.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
@@ -61,36 +73,24 @@ function restarting(): never {
   throw new HttpError(503, "BUSY", "The sequencer is restarting. Send the same request again in a few seconds.");
 }
 
+/** Removes the token parameter from a URL, because routes reject parameters that they do not know. */
+function withoutToken(url: string): string {
+  const at = url.indexOf("?");
+  if (at < 0) return url;
+  const parameters = url.slice(at + 1).split("&");
+  const others = parameters.filter((each) => !each.startsWith(`${TOKEN_PARAMETER}=`));
+  return others.length === 0 ? url.slice(0, at) : `${url.slice(0, at)}?${others.join("&")}`;
+}
+
 /**
- * Limits the number of requests waiting for the L2 thread. A request counts until the thread responds, even if its
- * client disconnects.
+ * Counts a request as waiting for the L2 thread until the returned function is called. A request counts until the thread
+ * responds, even if its client disconnects.
+ * @throws An `HttpError` if too many requests are waiting.
  */
-class WaitingRequests {
-  private readonly byClient = new Map<string, number>();
-  private total = 0;
-
-  /**
-   * Counts a request as pending until the returned function is called.
-   * @throws An `HttpError` if too many requests are pending.
-   */
-  add(client: string, units: number): () => void {
-    if ((this.byClient.get(client) ?? 0) + units > MAX_PER_IP) {
-      throw new HttpError(
-        429,
-        "TOO_MANY_REQUESTS",
-        "Too many requests from this IP address are pending. Wait for their responses.",
-      );
-    }
-    if (this.total + units > MAX_WAITING)
-      throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
-    this.count(client, units);
-    return () => this.count(client, -units);
-  }
-
-  private count(client: string, units: number): void {
-    const own = (this.byClient.get(client) ?? 0) + units;
-    this.total += units;
-    if (own === 0) this.byClient.delete(client);
-    else this.byClient.set(client, own);
-  }
+function countWaiting(waiting: ClientCounter, sender: Client, units: number): () => void {
+  if (waiting.total + units > MAX_WAITING)
+    throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
+  const done = waiting.acquire(sender, units);
+  if (done !== undefined) return done;
+  throw new HttpError(429, "TOO_MANY_REQUESTS", "Too many of your requests are pending. Wait for their responses.");
 }

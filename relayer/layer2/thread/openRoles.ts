@@ -1,3 +1,4 @@
+import { tokensFrom } from "../../../runtime/http/tokens";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import type { PeerList } from "../../role/peerList";
 import { KnownSigners } from "../signatures/knownSigners";
@@ -65,7 +66,8 @@ export async function openRoles(
     const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };
-    sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
+    const tokens = tokensFrom(settings.api.tokenSecretFile);
+    sequencer = await serveSequencer({ ...own, ...shared, tokens }, ports, signal);
   }
   const closing = new AbortController();
   let parts: readonly Promise<void>[] = [];

@@ -1,4 +1,5 @@
 import type { FastifyInstance } from "fastify";
+import { acceptTokens } from "../../../runtime/http/client";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
 import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
@@ -22,6 +23,7 @@ export async function serveSequencer(
 ): Promise<ServedSequencer> {
   const { sequencer, routes, sockets, work } = await assembleSequencer(deps, signal);
   const api = createHttpApi([], log);
+  acceptTokens(api.server, deps.tokens);
   routes(api);
   await api.ready();
   return { sequencer, work, sockets: sockets(sendToSockets), respond: (request) => handleRequest(api, request) };
@@ -30,11 +32,14 @@ export async function serveSequencer(
 /** Handles a forwarded request by injecting it into `api`. */
 export async function handleRequest(
   api: FastifyInstance,
-  { method, url, ip, contentType, body }: ForwardedRequest,
+  { method, url, ip, token, contentType, body }: ForwardedRequest,
 ): Promise<ForwardedResponse> {
   const response = await api.inject({
     ...{ method, url, remoteAddress: ip, validate: false },
-    ...(contentType !== undefined && { headers: { "content-type": contentType } }),
+    headers: {
+      ...(contentType !== undefined && { "content-type": contentType }),
+      ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    },
     ...(body !== undefined && { payload: Buffer.from(body.buffer, body.byteOffset, body.length) }),
   });
   const type = response.headers["content-type"];

@@ -71,6 +71,8 @@ export type ThreadCalls = {
    * runs a sequencer.
    */
   readonly request: (request: ForwardedRequest) => Promise<ForwardedResponse>;
+  /** Resolves when the thread has read all earlier messages and has given its other work a turn. */
+  readonly catchUp: () => Promise<void>;
   readonly socketMessage: SocketHandler["received"];
   readonly socketClosed: SocketHandler["closed"];
 };

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { useFastKeccak } from "../../../runtime/fastKeccak";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
@@ -26,6 +27,7 @@ const calls: ThreadCalls = {
   progress: () => roles?.runner.progress,
   announce: (peerUrls) => peers.announce(peerUrls),
   request: (request) => sequencer().respond(request),
+  catchUp: () => setImmediate(),
   socketMessage: (client, source, text) => sequencer().sockets.received(client, source, text),
   socketClosed: (client) => sequencer().sockets.closed(client),
 };

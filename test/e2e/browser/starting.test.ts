@@ -30,7 +30,7 @@ describe("A network that is starting", () => {
     front.done("the contracts");
     await page.getByText("Current step: relayers and game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));
-    await front.open((await playground()).site.url, { giveTestFunds: unused, passDays: unused });
+    await front.open((await playground()).site, { giveTestFunds: unused, passDays: unused });
     await page.locator('button:enabled:text("Play now")').waitFor();
     await person.leave();
   });

@@ -1,7 +1,6 @@
 import { expect } from "chai";
-import { ZeroAddress, getBytes, hexlify, keccak256, toBeHex } from "ethers";
+import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
@@ -13,25 +12,12 @@ import { memoryKeyStore } from "../../../sdk/site/playerAccount";
 import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
 import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
+import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
 const FUNDS = 1_000n;
 const STAKE = 100n;
-
-/** The sequencer's rules of tic-tac-toe, in TypeScript: the scene needs its answers at once. */
-function rules(call: RulesCall): RulesResult {
-  if (call.call === "start") return { state: new Uint8Array(3) };
-  if (call.call === "expire") return undefined;
-  const view = ticTacToe.read(call.state);
-  if (call.call === "outcome") {
-    const shares = ticTacToe.result(view);
-    return { over: shares !== undefined, shareBps: (shares ?? [5_000, 5_000]).map(BigInt) };
-  }
-  const cell = call.move[0] ?? 9;
-  if (!ticTacToe.choices(view, call.player).includes(cell)) return undefined;
-  return { state: getBytes(toBeHex(BigInt(hexlify(call.state)) | (1n << BigInt(cell + 9 * call.player)), 3)) };
-}
 
 /** A running game of Ada, whose requests go through `fetcher`, and Bob. */
 class Game {
@@ -117,7 +103,7 @@ const rejecting =
 const unavailable: Fetch = () => Promise.reject(new TypeError("no answer"));
 
 const withGame = (test: (game: Game) => Promise<void>) => () =>
-  withScene(rules, FUNDS, async (scene) => {
+  withScene(ticTacToeRules, FUNDS, async (scene) => {
     const game = new Game(scene);
     await game.begin();
     await test(game).finally(() => game.close());

@@ -102,6 +102,11 @@ describe("The server of the pages", () => {
     }
   });
 
+  it("issues no seat tokens, because it cannot carry the seat lane", async () => {
+    const response = await web.inject({ method: "POST", url: "/rollup/seats", payload: {} });
+    expect([response.statusCode, response.json<{ error: string }>().error]).to.deep.equal([404, "NO_SEAT_LANE"]);
+  });
+
   it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
     const { headers } = await web.inject({ url: "/rollup" });
     expect(headers["content-security-policy"]).to.match(/^sandbox;/);

@@ -126,7 +126,7 @@ const configOf = (directory: string) =>
     mempool: { transactions: 1_000, bytes: 1_048_576 },
     quotas: { signerPercent: 2, ipPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set<bigint>() },
     fastStakes: new Map([[0, 10n ** 16n]]),
-    perIp: 10_000,
+    perClient: 10_000,
     threads: 1,
     kzgThreads: 1,
     receipts: 1_000,

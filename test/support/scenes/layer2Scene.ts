@@ -5,6 +5,7 @@ import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition
 import { HttpError } from "../../../runtime/http/httpError";
 import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
 import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
+import type { Sequencer } from "../../../relayer/layer2/sequencer/sequencer";
 import { systemClock } from "../../../runtime/systemClock";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
@@ -21,6 +22,7 @@ export interface Scene {
   readonly baseUrl: string;
   readonly api: SequencerApi;
   readonly chain: MemoryChain;
+  readonly sequencer: Sequencer;
   /** The account of player `number`, signed for by its wallet. */
   account(number: number): Promise<L2Account>;
   readonly game: GameTerms;
@@ -65,6 +67,7 @@ export async function withScene(
       baseUrl,
       api,
       chain,
+      sequencer: running.sequencer,
       game: game as GameTerms,
       account: async (number) => new L2Account(api, accountOf(number), await walletSigner(walletOf(number), VENUE)),
     });

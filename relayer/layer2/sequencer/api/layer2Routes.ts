@@ -6,13 +6,12 @@ import { enableCors } from "./cors";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
 import { jsonOf } from "./leafJson";
 import { loanRoutes } from "./loanRoutes";
+import { seatRoutes, type SeatRoutesDeps } from "./seatRoutes";
 import { stateOf, stateRoutes } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 import { transactionRoutes } from "./transactionRoutes";
 
-export interface RollupApiDeps {
-  readonly chainId: bigint;
-  readonly rollup: string;
+export interface RollupApiDeps extends SeatRoutesDeps {
   readonly mode: DataRoute;
   readonly fastStakes: ReadonlyMap<number, bigint>;
   readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "receipts" | "batch" | "shares">;
@@ -27,6 +26,8 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
   api.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_request, body, done) =>
     done(null, body),
   );
+  // A page on another origin sends JSON as plain text to avoid a preflight request.
+  api.addContentTypeParser("text/plain", { parseAs: "string" }, api.getDefaultJsonParser("error", "error"));
   enableCors(api);
 
   api.get("/rollup", async () => {
@@ -50,6 +51,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
 
   transactionRoutes(api, sequencer, rate);
   loanRoutes(api, sequencer.shares, rollupDomain({ chainId, rollup }), rate);
+  seatRoutes(api, deps, rate);
   stateRoutes(api, sequencer);
   batchRoutes(api, sequencer, archive);
 }

@@ -3,12 +3,13 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import type { Change } from "../execution/draft";
 import { addressKey } from "../execution/ownerIndex";
 import { hashKey, type BatchStatus } from "../execution/receipts";
+import { isSeat, type Source } from "../intake/source";
 import type { Sequencer, SequencerNotification } from "../sequencer";
 import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
-import type { Client as Sender } from "../../../../runtime/http/client";
+import { mayRead, outsideSeat, requireScope, tableIndexOf } from "./seatLane";
 import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
 /** The maximum number of topics that one connection can subscribe to. */
@@ -16,7 +17,7 @@ const MAX_TOPICS = 4_000;
 
 interface Client {
   readonly id: number;
-  readonly source: string;
+  readonly source: Source;
   readonly topics: Set<string>;
 }
 
@@ -74,7 +75,7 @@ export class Layer2Socket implements SocketHandler {
     deps.sequencer.onNotification((notification) => this.tell(notification));
   }
 
-  async received(id: number, { address: source }: Sender, text: string): Promise<void> {
+  async received(id: number, source: Source, text: string): Promise<void> {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.
@@ -105,6 +106,7 @@ export class Layer2Socket implements SocketHandler {
   private tellChanges(state: PendingState, changes: readonly Change[]): void {
     const sessions = changes.filter(({ before, after }) => before?.kind === "Session" || after?.kind === "Session");
     for (const index of new Set(sessions.map((change) => change.index))) {
+      this.endPastSeats(state, index);
       this.send(topicOf.session(index), () => ({
         event: "session",
         index,
@@ -117,6 +119,15 @@ export class Layer2Socket implements SocketHandler {
         owner: hexlify(owner),
         leaves: [...leaves].sort((a, b) => a - b),
       }));
+    }
+  }
+
+  /** Ends the subscriptions of seat tokens that are no longer valid for the table at a leaf, and notifies their clients. */
+  private endPastSeats(state: PendingState, index: number): void {
+    for (const client of this.subscribers.of(topicOf.session(index)) ?? []) {
+      if (!isSeat(client.source.id) || mayRead(state, client.source.id)) continue;
+      this.subscribers.delete(topicOf.session(index), client);
+      this.deps.send([client.id], JSON.stringify({ event: "session", index, session: null }));
     }
   }
 
@@ -137,11 +148,13 @@ export class Layer2Socket implements SocketHandler {
       if (typeof given?.id === "string" || typeof given?.id === "number") id = given.id;
       const message = clientMessage.parse(given);
       if ("submit" in message) {
+        requireScope(sequencer.state, client.source.id, message.submit);
         rate.require(client.source, message.submit.length - paid);
-        const results = await sequencer.intake.submit(client.source, message.submit);
+        const results = await sequencer.intake.submit(client.source.address, message.submit, client.source.id);
         return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
       }
       if ("unsubscribe" in message) this.change(client, message.unsubscribe, "delete");
+      else if (isSeat(client.source.id)) return { id, ...this.subscribeSeat(client, message.subscribe) };
       else this.subscribe(client, message.subscribe);
       return { id, subscribed: topicsOf(client) };
     } catch (error) {
@@ -152,6 +165,17 @@ export class Layer2Socket implements SocketHandler {
         message: "Expected a JSON message as documented in docs/specification/sequencer.md#websocket-api",
       };
     }
+  }
+
+  /** Subscribes a seat to its own table. The response includes the session, so that the seat needs no HTTP request. */
+  private subscribeSeat(client: Client, topics: Topics): { readonly subscribed: number; readonly session: JsonValue } {
+    const [{ state }, index] = [this.deps.sequencer, tableIndexOf(client.source.id)];
+    requireScope(state, client.source.id);
+    const { transactions, owners, batches, sessions } = topics;
+    if (batches || transactions.length + owners.length > 0 || sessions.some((each) => each !== index))
+      throw outsideSeat();
+    this.change(client, topics, "add");
+    return { subscribed: topicsOf(client), session: sessionJson(state as PendingState, index) ?? null };
   }
 
   private subscribe(client: Client, topics: Topics): void {

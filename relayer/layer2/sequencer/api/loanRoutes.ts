@@ -1,7 +1,7 @@
 import { verifyTypedData, type TypedDataDomain } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
-import { clientIp } from "../../../../runtime/http/clientIp";
+import { clientOf } from "../../../../runtime/http/client";
 import { HttpError, parseRequest } from "../../../../runtime/http/httpError";
 import type { Shares } from "../quotas/shares";
 import { signedLoan } from "./requestMessages";
@@ -21,11 +21,9 @@ export function loanRoutes(
   domain: TypedDataDomain,
   rate: SubmissionRate,
 ): void {
-  api.options("/rollup/loans", async (_request, reply) => reply.status(204).send());
-
   api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
     const { signature, ...loan } = parseRequest(signedLoan, request.body);
-    rate.require(clientIp(request.ip), LOAN_COST);
+    rate.require(clientOf(request), LOAN_COST);
     const lender = lenderOf(domain, loan, signature);
     await shares.lend(lender, loan);
     return { lender };

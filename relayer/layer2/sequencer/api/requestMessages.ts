@@ -42,12 +42,12 @@ export const hashParams = z.strictObject({ hash });
 export const addressParams = z.strictObject({ address: addressBytes });
 export const page = z.strictObject({ after: leafIndex.default(0), limit: wholeNumber(PAGE).default(PAGE) });
 export const nonceQuery = z.strictObject({ slot: wholeNumber(MAX_KEYS).default(0) });
-const itemId = z
+const decimal = z
   .string()
   .regex(/^[0-9]{1,78}$/, "Expected a decimal integer")
   .transform((value) => BigInt(value));
-export const offersQuery = page.extend({ id: itemId });
-export const marketsQuery = z.strictObject({ id: itemId });
+export const offersQuery = page.extend({ id: decimal });
+export const marketsQuery = z.strictObject({ id: decimal });
 export const proofQuery = z.strictObject({
   at: z.enum(["posted", "final"], "Expected posted or final").default("final"),
 });
@@ -67,6 +67,13 @@ export const signedLoan = z
     ({ borrower, gameId }) => (borrower === ZeroAddress) !== (gameId === 0n),
     "Set either borrower or gameId, and set the other to zero.",
   );
+
+export const seatRequest = z.strictObject({
+  index: z.int("Expected a leaf index").nonnegative().max(0xffff_ffff),
+  opening: decimal,
+  until: z.int("Expected a time in Unix seconds"),
+  signature: hex.refine(({ length }) => length === 64, "Expected a compact signature of 64 bytes"),
+});
 
 export const batchParams = z.strictObject({ number: uint64 });
 export const segmentParams = z.strictObject({ number: uint64, segment: wholeNumber(65_535) });

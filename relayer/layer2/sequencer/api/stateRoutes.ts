@@ -8,6 +8,7 @@ import type { Page } from "../execution/ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
 import { PAGE, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
+import { requireScope, senderOf } from "./seatLane";
 
 /** Returns the pending state; throws BUSY while the sequencer recovers it. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
@@ -35,6 +36,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 
   api.get("/rollup/leaves/:index", async (request) => {
     const { index } = parseRequest(indexParams, request.params);
+    requireScope(sequencer.state, senderOf(request).id);
     const leaf = leafAt(index);
     return { ...(leafJson(index, leaf) as object), bytes: hexlify(encodeLeaf(leaf)) };
   });
@@ -58,6 +60,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 
   api.get("/rollup/sessions/:index", async (request) => {
     const { index } = parseRequest(indexParams, request.params);
+    requireScope(sequencer.state, senderOf(request).id);
     const session = sessionJson(stateOf(sequencer), index);
     if (session === undefined) throw notFound("NOT_A_SESSION", `there is no session at leaf ${index}`);
     return session;

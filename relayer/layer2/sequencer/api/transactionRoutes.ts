@@ -1,33 +1,33 @@
 import type { FastifyInstance } from "fastify";
 import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
-import { clientIp } from "../../../../runtime/http/clientIp";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Sequencer } from "../sequencer";
 import { receiptJson, resultJson } from "./apiJson";
 import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
+import { requireScope, senderOf } from "./seatLane";
 import type { SubmissionRate } from "./submissionRate";
 
 /** Registers the routes that accept transactions and serve their receipts. */
 export function transactionRoutes(
   api: FastifyInstance,
-  { intake, receipts, progress }: Pick<Sequencer, "intake" | "receipts" | "progress">,
+  sequencer: Pick<Sequencer, "intake" | "state" | "receipts" | "progress">,
   rate: SubmissionRate,
 ): void {
+  const { intake, receipts, progress } = sequencer;
   const statusOf = progress.statusOf.bind(progress);
-
-  api.options("/rollup/transactions", async (_request, reply) => reply.status(204).send());
 
   api.post("/rollup/transactions", { bodyLimit: MAX_REQUEST_BYTES }, async (request) => {
     const { body } = request;
-    const client = clientIp(request.ip);
+    const sender = senderOf(request);
     const transactions =
       body instanceof Uint8Array ? splitTransactions(body) : parseRequest(submission, body).transactions;
     if (transactions.reduce((sum, { length }) => sum + length, 0) > MAX_BODY_BYTES) {
       throw new HttpError(413, "OVERSIZED", `A request can contain at most ${MAX_BODY_BYTES} bytes of transactions.`);
     }
-    rate.require(client, transactions.length);
-    const results = await intake.submit(client, transactions);
+    requireScope(sequencer.state, sender.id, transactions);
+    rate.require(sender, transactions.length);
+    const results = await intake.submit(sender.address, transactions, sender.id);
     return { results: results.map((result) => resultJson(result, statusOf)) };
   });
 

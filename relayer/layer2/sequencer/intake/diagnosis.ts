@@ -9,8 +9,8 @@ import type {
 } from "../../../../protocol/layer2/transactions/transactions";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
-import type { RateLimit } from "../../../../runtime/http/rateLimit";
 import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "../rejections";
+import type { Source, SourceLimit } from "./source";
 
 /** How many nonces above and below the expected one are tried, to distinguish a wrong nonce from a forged signature. */
 const NONCES_TRIED = 8n;
@@ -30,7 +30,7 @@ export interface DiagnosisDeps {
   readonly digests: TransactionDigests;
   readonly crypto: LedgerCrypto;
   /** Rate limit on searches for the nonce that an invalid signature was made for. */
-  readonly searches: Pick<RateLimit, "allows">;
+  readonly searches: Pick<SourceLimit, "allows">;
 }
 
 /**
@@ -63,8 +63,12 @@ export function isSigner(
  * Returns the reason why a signature is invalid for the expected `nonce`. Distinguishing a wrong nonce from a forgery
  * takes many signature recoveries, so the search is rate limited by `deps.searches`.
  */
-export function rejectSignature(content: SignedContent, nonce: bigint, deps: DiagnosisDeps): RejectedTransaction {
-  const tried = deps.searches.allows("everybody") ? NONCES_TRIED : 0n;
+export function rejectSignature(
+  content: SignedContent,
+  nonce: bigint,
+  deps: DiagnosisDeps & { readonly source: Source },
+): RejectedTransaction {
+  const tried = deps.searches.allows(deps.source) ? NONCES_TRIED : 0n;
   for (let distance = 1n; distance <= tried; distance++) {
     if (isSignedFor(content, nonce + distance, deps)) return rejected("NONCE_AHEAD", nonce);
     if (distance <= nonce && isSignedFor(content, nonce - distance, deps)) return rejected("NONCE_USED", nonce);
@@ -85,7 +89,7 @@ export function diagnose(
   signed: SignedTransaction,
   result: Exclude<Result, 0>,
   clock: bigint,
-  deps: DiagnosisDeps,
+  deps: DiagnosisDeps & { readonly source: Source },
 ): RejectedTransaction {
   const { transaction } = signed;
   if (result === RESULT.WrongAmount) {

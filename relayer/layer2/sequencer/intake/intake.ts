@@ -5,7 +5,6 @@ import type { Leaves } from "../../../../protocol/layer2/transactions/leafContex
 import { readSigned, encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
-import type { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { KnownSigners } from "../../signatures/knownSigners";
 import type { SignatureItem, SignatureRecovery } from "../../signatures/signatureBatch";
 import type { Prepared } from "../batches/assembler";
@@ -18,6 +17,7 @@ import type { Shares } from "../quotas/shares";
 import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
 import type { Mempool, Waiting } from "./mempool";
 import { rejected, type RejectedTransaction } from "../rejections";
+import { isSeat, type Source, type SourceLimit } from "./source";
 import { tableOf } from "./tablePolicy";
 
 /**
@@ -30,6 +30,8 @@ export const MAX_TRANSACTION_BYTES = 512;
  * submit one transaction at a time.
  */
 const MAX_VERIFYING = 16_384;
+/** The number of mempool queues that the clients with a token share at one IP address. */
+const LINES_PER_ADDRESS = 4;
 
 export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
   | { readonly receipt: Receipt }
@@ -38,6 +40,7 @@ export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
 
 /** A transaction that has passed admission and is waiting to be executed. */
 export interface Candidate extends Prepared, Waiting {
+  readonly source: Source;
   /** True if this is a game move that uses the capacity reserved for its seat. */
   readonly isReserved: boolean;
   /** The party for whom capacity is reserved if this transaction opens or joins a table. */
@@ -71,7 +74,7 @@ export interface IntakeDeps extends DiagnosisDeps {
    * Per-source rate limit on signature recoveries in the execution thread. Such a recovery is needed when a
    * transaction's nonce or leaves changed while its signature was being verified.
    */
-  readonly recoveries: Pick<RateLimit, "allows">;
+  readonly recoveries: Pick<SourceLimit, "allows">;
   /** Returns the pending L2 state, or undefined while it is unavailable. */
   readonly pending: () => Pending | undefined;
   readonly receiptOf: (hash: Uint8Array) => Receipt | undefined;
@@ -89,7 +92,7 @@ interface Guess extends SignatureItem {
 }
 
 interface Checked extends Prepared {
-  readonly source: string;
+  readonly source: Source;
   /** The digest predicted for the transaction, and the signer address recovered with that digest. */
   readonly guess: { readonly digest: Uint8Array; readonly address: Uint8Array | undefined } | undefined;
 }
@@ -106,7 +109,7 @@ interface Queued {
   readonly place: Place;
 }
 
-type Place = Pick<Waiting, "line" | "favoured">;
+type Place = Pick<Waiting, "line" | "favoured" | "isSeated">;
 
 /**
  * Admits transactions. Checks everything that is known before execution, cheapest checks first. A transaction uses its
@@ -132,9 +135,21 @@ export class Intake {
 
   /**
    * Submits transactions. Resolves with their results in the same order, once each one is durably stored or rejected.
+   * @param address The key of the sender's IP address.
+   * @param id The subject of the sender's client token or seat token, if it has one.
    */
-  async submit(source: string, transactions: readonly Uint8Array[]): Promise<readonly SubmissionResult[]> {
-    return Promise.all(await this.enter(source, transactions));
+  async submit(
+    address: string,
+    transactions: readonly Uint8Array[],
+    id = address,
+  ): Promise<readonly SubmissionResult[]> {
+    const source = { id, address };
+    return Promise.all(isSeat(id) ? this.enterSeated(source, transactions) : await this.enter(source, transactions));
+  }
+
+  /** Recovers the signer of a digest in this thread. Returns undefined for an invalid signature. */
+  signerOf(digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined {
+    return this.deps.crypto.recover(digest, signature);
   }
 
   /**
@@ -150,6 +165,7 @@ export class Intake {
       const candidate: Candidate = {
         ...{ signed: { transaction, signature: undefined }, bytes, hash, settle, isReserved: false },
         ...{ line: "sequencer", favoured: true, units: unitsOf(transaction.kind), bytesHeld: bytes.length },
+        source: { id: "sequencer", address: "sequencer" },
         applicant: { source: "sequencer", isSponsored: false, stakes: [] },
         confirm: () => "paid",
         charge: (gas) => mempool.charge(candidate, unitsOfGas(gas)),
@@ -159,29 +175,39 @@ export class Intake {
     });
   }
 
+  /** Admits transactions from the seat lane. Their signers are recovered at once, instead of in the workers' queue. */
+  private enterSeated(source: Source, transactions: readonly Uint8Array[]): readonly Promise<SubmissionResult>[] {
+    return transactions.map(async (bytes) => {
+      const read = this.read(bytes);
+      if (read instanceof Uint8Array) return malformed(read);
+      if (this.deps.closed()) return { hash: read.hash, rejected: rejected("BUSY") };
+      return this.admit({ ...read, source, guess: undefined });
+    });
+  }
+
   /**
    * Verifies and admits transactions, and returns one result promise for each, in order. Submissions from the same
    * source are admitted one at a time.
    */
   private async enter(
-    source: string,
+    source: Source,
     transactions: readonly Uint8Array[],
   ): Promise<readonly Promise<SubmissionResult>[]> {
     const { pending, closed } = this.deps;
     const state = pending();
     const read = transactions.map((bytes) => this.read(bytes));
-    const isAlone = transactions.length === 1 && !this.lines.has(source);
+    const isAlone = transactions.length === 1 && !this.lines.has(source.id);
     if (state === undefined || closed() || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
       return read.map(async (each) =>
         each instanceof Uint8Array ? malformed(each) : { hash: each.hash, rejected: rejected("BUSY") },
       );
     }
     this.checking += transactions.length;
-    const guesses = read.map((each) => (each instanceof Uint8Array ? undefined : this.guess(source, each, state)));
+    const guesses = read.map((each) => (each instanceof Uint8Array ? undefined : this.guess(source.id, each, state)));
     const counted = guesses.filter((guess) => guess !== undefined);
-    const before = this.lines.get(source) ?? Promise.resolve();
+    const before = this.lines.get(source.id) ?? Promise.resolve();
     const working = Promise.all([this.deps.recovery.recover(counted), before.catch(() => undefined)]);
-    this.lines.set(source, working);
+    this.lines.set(source.id, working);
     try {
       const [addresses] = await working;
       let used = 0;
@@ -191,7 +217,7 @@ export class Intake {
         return this.admit({ ...each, source, guess });
       });
     } finally {
-      if (this.lines.get(source) === working) this.lines.delete(source);
+      if (this.lines.get(source.id) === working) this.lines.delete(source.id);
       this.checking -= transactions.length;
       for (const { key } of counted) decrease(this.verifying, key);
     }
@@ -238,7 +264,8 @@ export class Intake {
     if (content === undefined && signed.signature !== undefined) return reject(rejected("UNKNOWN_LEAF"));
     const why = content && this.rejectSigner(content, checked);
     if (why !== undefined) return reject(why);
-    const payer = content === undefined ? { source } : this.payerOf(source, content, state);
+    const sender = { source: source.address, client: source.id === source.address ? undefined : source.id };
+    const payer = content === undefined ? sender : { ...sender, ...this.payerOf(content, state) };
     const payment = quotas.take(payer, segmentMicros(rates, signed.transaction.kind));
     return payment === undefined ? reject(rejected("RATE_LIMITED")) : this.accept(checked, content, payer, payment);
   }
@@ -252,7 +279,7 @@ export class Intake {
   ): Promise<SubmissionResult> {
     const { hash, signed, bytes } = checked;
     const { mempool, quotas, rates, sponsored } = this.deps;
-    const { source, own = [], game } = payer;
+    const { source, client, own = [], game } = payer;
     const { kind } = signed.transaction;
     const counter = content?.signing.counter;
     const place = (counter === undefined ? undefined : this.waiting.get(counter)?.place) ?? placeOf(payer, taken);
@@ -262,9 +289,11 @@ export class Intake {
     const result = new Promise<SubmissionResult>((onResult) => (resolve = onResult));
     const candidate: Candidate = {
       ...{ signed, bytes, hash, ...place, units: unitsOf(kind), bytesHeld: bytes.length },
+      source: checked.source,
       isReserved: taken.by === "seat",
       applicant: {
         source,
+        client,
         isSponsored: game !== undefined && sponsored.has(game.id),
         stakes: [...own, ...(game?.quotas ?? [])],
       },
@@ -315,13 +344,12 @@ export class Intake {
   }
 
   /** Returns the parties whose quotas a signed transaction may use. */
-  private payerOf(source: string, { transaction, signing }: SignedContent, state: Pending): Payer {
+  private payerOf({ transaction, signing }: SignedContent, state: Pending): Omit<Payer, "source"> {
     const { shares } = this.deps;
     const table = tableOf(state, transaction);
     const game = table && state.leaf(table.game);
     const isReserved = transaction.kind === "SessionMove" && state.reservations.has(transaction.session);
     return {
-      source,
       signer: `${signing.holder}/${transaction.signerSlot ?? 0}`,
       own: shares.ofOwner(hexlify(signing.owner)),
       game: game?.kind === "Game" ? { id: game.gameId, quotas: shares.ofGame(game.gameId) } : undefined,
@@ -342,7 +370,7 @@ export class Intake {
     const isGuessed = guess !== undefined && same(guess.digest, digest);
     if (!isGuessed && !recoveries.allows(source)) return rejected("BUSY");
     const address = isGuessed ? guess.address : crypto.recover(digest, signature);
-    if (!isSigner(content, address)) return rejectSignature(content, nonce, this.deps);
+    if (!isSigner(content, address)) return rejectSignature(content, nonce, { ...this.deps, source });
     // Another key of the account must not use up the seat's nonce or its reserved move.
     const { seat } = signing;
     const isStranger = seat !== undefined && !same(address, seat.session.seats[seat.player]?.key ?? NO_ADDRESS);
@@ -354,11 +382,13 @@ export class Intake {
 
 /**
  * Selects a transaction's mempool queue. Queues are keyed by the seat or stake that pays for the transaction, or
- * otherwise by IP address.
+ * otherwise by the sender. The clients at one IP address share a few queues, so that more tokens buy no more turns.
  */
-function placeOf({ source, seat }: Payer, { by, shared }: Payment): Place {
+function placeOf({ source, client, seat }: Payer, { by, shared }: Payment): Place {
+  if (client !== undefined && isSeat(client)) return { line: client, favoured: true, isSeated: true };
   const own = by === "seat" ? seat?.key : by === "stake" ? shared?.[0] : undefined;
-  return { line: own ?? `address ${source}`, favoured: by !== "free" };
+  const part = client === undefined ? "" : ` ${Buffer.from(client).reduce((a, b) => a + b, 0) % LINES_PER_ADDRESS}`;
+  return { line: own ?? `address ${source}${part}`, favoured: by !== "free" };
 }
 
 function malformed(bytes: Uint8Array): SubmissionResult {

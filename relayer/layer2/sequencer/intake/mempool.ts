@@ -4,6 +4,8 @@ export interface Waiting {
   readonly line: string;
   /** True if a stake or sponsor pays for the item. Such items get at least half of the execution thread's time. */
   readonly favoured: boolean;
+  /** True if the item came through the seat lane. Such items are executed first and dropped last. */
+  readonly isSeated?: boolean;
   /** The part of the item's cost that is known before execution. One unit is the cost of one transfer. */
   readonly units: number;
   readonly bytesHeld: number;
@@ -84,9 +86,10 @@ class RoundRobin<W extends Waiting> {
  *
  * Transactions wait in separate queues that are served in turn, so a flood from one sender does not block the others.
  * Queues paid for by a stake or sponsor get at least half of the execution time. When the mempool is full, the last
- * item of the longest queue is dropped.
+ * item of the longest queue is dropped. Queues of the seat lane are served before all others.
  */
 export class Mempool<W extends Waiting> {
+  private readonly seated = new RoundRobin<W>();
   private readonly favoured = new RoundRobin<W>();
   private readonly others = new RoundRobin<W>();
   /**
@@ -114,7 +117,7 @@ export class Mempool<W extends Waiting> {
 
   /** Adds `item`; returns the dropped items, possibly `item` itself. */
   add(item: W): readonly W[] {
-    (item.favoured ? this.favoured : this.others).add(item);
+    this.classOf(item).add(item);
     this.count += 1;
     this.size += item.bytesHeld;
     const dropped: W[] = [];
@@ -126,7 +129,8 @@ export class Mempool<W extends Waiting> {
   next(): W | undefined {
     const { favoured, others } = this;
     if (favoured.lines.size === 0 || others.lines.size === 0) this.lead = 0;
-    const item = others.lines.size === 0 || this.lead <= 0 ? (favoured.next() ?? others.next()) : others.next();
+    const isFavoured = others.lines.size === 0 || this.lead <= 0;
+    const item = this.seated.next() ?? (isFavoured ? favoured.next() : undefined) ?? others.next();
     if (item === undefined) return undefined;
     this.count -= 1;
     this.size -= item.bytesHeld;
@@ -136,18 +140,22 @@ export class Mempool<W extends Waiting> {
 
   /** Charges the queue of a dequeued item for any cost beyond the item's estimated `units`. */
   charge(item: W, units: number): void {
-    (item.favoured ? this.favoured : this.others).charge(item.line, units);
+    this.classOf(item).charge(item.line, units);
     this.note(item, units);
   }
 
-  private note({ favoured }: W, units: number): void {
-    this.lead += favoured ? units : -units;
+  private classOf({ isSeated, favoured }: W): RoundRobin<W> {
+    return isSeated === true ? this.seated : favoured ? this.favoured : this.others;
+  }
+
+  private note({ isSeated, favoured }: W, units: number): void {
+    if (isSeated !== true) this.lead += favoured ? units : -units;
     this.used += units;
   }
 
   /** Drops the last item of the longest queue, choosing unpaid queues first. */
   private drop(): W {
-    const turns = this.others.lines.size > 0 ? this.others : this.favoured;
+    const turns = [this.others, this.favoured].find(({ lines }) => lines.size > 0) ?? this.seated;
     const line = turns.longest();
     if (line === undefined) throw new TypeError("nothing waits");
     const item = turns.dropLast(line);

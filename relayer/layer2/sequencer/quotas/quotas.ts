@@ -1,6 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../../../runtime/ports";
 import type { Priority } from "../batches/workBudget";
+import { isSeat } from "../intake/source";
 import { WHOLE_CLOCK } from "./costs";
 
 /** Quota settings. Quotas are measured in microseconds of the L1 batch rate limit. */
@@ -44,6 +45,8 @@ const DAY_MS = 86_400_000;
 export interface Payer {
   /** The IP address that sent the transaction (see `clientIp`). */
   readonly source: string;
+  /** The subject of the sender's client token or seat token, if it has one. */
+  readonly client?: string | undefined;
   /** The signer's account index and key slot, or undefined for an unsigned transaction. */
   readonly signer?: string;
   /** Quotas of the signing account's owner, from the owner's stake and from quota delegations. */
@@ -59,7 +62,7 @@ export interface Payer {
 /** Quotas that a transaction is charged to. */
 export interface Payment {
   readonly by: "seat" | "stake" | "game" | "free";
-  /** The quotas of the transaction's signer and IP address. Only these are charged if the transaction is rejected. */
+  /** The quotas of the transaction's signer and sender. Only these are charged if the transaction is rejected. */
   readonly personal: readonly Quota[];
   /** A quota shared with other users. It is charged only if the transaction succeeds. */
   readonly shared?: Quota;
@@ -87,9 +90,9 @@ export class Quotas {
    * the game's stake or sponsor, and the free half of the batch rate limit. Returns undefined if none can pay.
    * @param micros The part of the cost that is known before execution.
    */
-  take({ source, signer, own = [], game, seat }: Payer, micros: number): Payment | undefined {
-    const { signerPercent, ipPercent } = this.terms;
-    const personal: Quota[] = [[`address ${source}`, (ipPercent * WHOLE_CLOCK) / 100]];
+  take({ source, client, signer, own = [], game, seat }: Payer, micros: number): Payment | undefined {
+    const { signerPercent } = this.terms;
+    const personal = this.ofSender(source, client);
     if (signer !== undefined) personal.push([`signer ${signer}`, (signerPercent * WHOLE_CLOCK) / 100]);
     if (seat !== undefined && this.takeSeatMove(seat)) return { by: "seat", personal };
     if (personal.some((quota) => this.owes(quota))) return undefined;
@@ -134,6 +137,19 @@ export class Quotas {
   posted(gas: bigint): void {
     const saved = Math.max(this.postedUntil, this.clock.monotonic() - DAY_MS);
     this.postedUntil = saved + (DAY_MS * Number(gas)) / this.terms.dailyGas;
+  }
+
+  /**
+   * Returns the quotas of a sender. One client may use half of its IP address's quota, and so may all anonymous clients
+   * there together. The seats at an address have a separate quota, of which each may use as much as one signer.
+   */
+  private ofSender(source: string, client = source): Quota[] {
+    const { signerPercent, ipPercent } = this.terms;
+    const [group, percent] = isSeat(client) ? ["seats", signerPercent] : ["address", ipPercent / 2];
+    return [
+      [`${group} ${source}`, (ipPercent * WHOLE_CLOCK) / 100],
+      [`client ${client}`, (percent * WHOLE_CLOCK) / 100],
+    ];
   }
 
   /**

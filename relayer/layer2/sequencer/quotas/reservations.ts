@@ -11,7 +11,12 @@ const ALL = WHOLE_CLOCK / 2;
  * `SPONSORED`, only stakers do.
  */
 const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
-const IP_QUOTA = 0.025 * WHOLE_CLOCK;
+/** The capacity that the anonymous clients at one IP address may reserve together. */
+const ANONYMOUS = 0.025 * WHOLE_CLOCK;
+/** The number of tables that a client token may reserve without a stake. */
+const TABLES_PER_CLIENT = 3;
+/** The part of the `FREE` or `SPONSORED` capacity that all clients at one IP address may reserve together. */
+const ADDRESS_SHARE = 1 / 4;
 /**
  * Reservations assume that each seat moves at least once in this interval, even at slower tables. This bounds the
  * number of reserved moves. If all of them arrive at once, they use one minute of the batch rate limit, which
@@ -30,6 +35,8 @@ export type TableSettings = Pick<SessionLeaf, "game" | "players" | "moveSeconds"
 export interface Applicant {
   /** The applicant's IP address. */
   readonly source: string;
+  /** The subject of the applicant's client token, if it has one. */
+  readonly client?: string | undefined;
   readonly isSponsored: boolean;
   /** The applicant's stake-based quotas. Each one may reserve capacity up to its refill rate. */
   readonly stakes: readonly Quota[];
@@ -42,6 +49,8 @@ export interface Applicant {
 export interface Reservation {
   readonly load: number;
   readonly parties: readonly string[];
+  /** The client that counts this table as one of its own. */
+  readonly client?: string;
 }
 
 /**
@@ -54,6 +63,8 @@ export const reservedEveryMs = ({ moveSeconds }: TableSettings): number => moveS
 export class Reservations {
   private readonly tables = new Map<number, Reservation>();
   private readonly parties = new Map<string, number>();
+  /** The number of tables that each client token has reserved. */
+  private readonly clients = new Map<string, number>();
   private total = 0;
 
   /** @param leaf Reads the pending state. */
@@ -66,17 +77,26 @@ export class Reservations {
     return this.tables.has(session);
   }
 
-  /** Returns the reservation that a table would get, or undefined if there is not enough capacity. */
-  offer(settings: TableSettings, { source, isSponsored, stakes }: Applicant): Reservation | undefined {
+  /**
+   * Returns the reservation that a table would get, or undefined if there is not enough capacity. A client that has used
+   * up its own tables is treated like an anonymous one, so a token never makes it worse off.
+   */
+  offer(settings: TableSettings, { source, client, isSponsored, stakes }: Applicant): Reservation | undefined {
     const load = this.loadOf(settings);
+    if (this.total + load > ALL) return undefined;
     const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
-    const isPublic = this.total + load <= (isSponsored ? SPONSORED : FREE);
-    const quotas: readonly Quota[] = isPublic ? [[`address ${source}`, IP_QUOTA], ...stakes] : stakes;
+    const pool = isSponsored ? SPONSORED : FREE;
+    const address: Quota = [`address ${source}`, ADDRESS_SHARE * pool];
+    const isPublic = this.total + load <= pool && fits(address);
+    if (isPublic && client !== undefined && (this.clients.get(client) ?? 0) < TABLES_PER_CLIENT) {
+      if (fits([client, ANONYMOUS])) return { load, parties: [client, address[0]], client };
+    }
+    const quotas: readonly Quota[] = isPublic ? [[`anonymous ${source}`, ANONYMOUS, address], ...stakes] : stakes;
     const parties = quotas
       .map(bucketsOf)
       .find((buckets) => buckets.every(fits))
       ?.map(([party]) => party);
-    return parties === undefined || this.total + load > ALL ? undefined : { load, parties };
+    return parties && { load, parties };
   }
 
   book(session: number, reservation: Reservation): void {
@@ -121,12 +141,15 @@ export class Reservations {
     return Math.ceil((settings.players * move * 1_000) / Math.min(reservedEveryMs(settings), SLOWEST_MS));
   }
 
-  private count({ load, parties }: Reservation, sign: 1 | -1): void {
-    for (const party of parties) {
-      const sum = (this.parties.get(party) ?? 0) + sign * load;
-      if (sum === 0) this.parties.delete(party);
-      else this.parties.set(party, sum);
-    }
+  private count({ load, parties, client }: Reservation, sign: 1 | -1): void {
+    for (const party of parties) add(this.parties, party, sign * load);
+    if (client !== undefined) add(this.clients, client, sign);
     this.total += sign * load;
   }
+}
+
+function add(sums: Map<string, number>, key: string, amount: number): void {
+  const sum = (sums.get(key) ?? 0) + amount;
+  if (sum === 0) sums.delete(key);
+  else sums.set(key, sum);
 }

@@ -66,7 +66,7 @@ describe("a hundred guests of one purse at one network address", () => {
         { ...options, callRules: (call, meter) => book.execute(call, meter) },
         SAMPLE_CALL_GAS.LiarsDice,
       );
-      const rate = new SubmissionRate(config.perIp, 4 * config.perIp, scene.clock);
+      const rate = new SubmissionRate(config.perClient, 4 * config.perClient, scene.clock);
       let tables: Table[] = [];
       for (let i = 0; i < TABLES; i++) tables.push(await seat([2 * i + 1, 2 * i + 2]));
       const all = tables;
@@ -74,7 +74,7 @@ describe("a hundred guests of one purse at one network address", () => {
         expect(seconds).to.be.below(1_000);
         await scene.pass(2);
         const sent = (await Promise.all(tables.map(due))).flat();
-        rate.require(SOURCE, sent.length);
+        rate.require({ id: SOURCE, address: SOURCE }, sent.length);
         const codes = await Promise.all(sent.map((bytes) => scene.submit(bytes, SOURCE)));
         expect(tally(codes), `second ${seconds}`).to.deep.equal({ taken: sent.length });
         tables = tables.filter(({ session }) => scene.leaf(session)?.kind === "Session");

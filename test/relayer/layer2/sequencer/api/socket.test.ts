@@ -132,7 +132,7 @@ describe("socket of layer 2", () => {
       socket.send(text);
       return (JSON.parse(String((await once(socket, "message"))[0])) as { error?: string }).error;
     };
-    rate.require("192.0.2.1", BURST - 12);
+    rate.require({ id: "192.0.2.1", address: "192.0.2.1" }, BURST - 12);
     const errors = [];
     for (const text of ["[".repeat(2_001), "", "[", '{"id":1,"subscribe":{}}']) errors.push(await errorOf(text));
     expect(errors).to.deep.equal(["BAD_REQUEST", "BAD_REQUEST", "RATE_LIMITED", "RATE_LIMITED"]);

@@ -36,6 +36,16 @@ describe("mempool", () => {
     expect(pool.length).to.equal(42);
   });
 
+  it("serves the seat lane first, and drops from it last [SEAT-2]", () => {
+    const pool = new Mempool<Item>(LIMITS);
+    for (let line = 0; line < 100; line++) pool.add(item(`paid${line}`, `paid${line}`, { favoured: true }));
+    const dropped = many("seat", 2, { favoured: true, isSeated: true }).flatMap((each) => pool.add(each));
+    expect([names(dropped), names(take(pool, 2))]).to.deep.equal([
+      ["paid0", "paid1"],
+      ["seat0", "seat1"],
+    ]);
+  });
+
   it("gives those who pay every other turn, however many do not", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 60; line++) pool.add(item(`free${line}`, `free${line}`));

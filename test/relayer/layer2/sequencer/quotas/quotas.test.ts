@@ -41,7 +41,10 @@ describe("quotas", () => {
   it("are free up to 2 % of the clock for a signer, 25 % for an address, and half for all", () => {
     const one = stranger();
     expect(paidBy(30, () => one)).to.deep.equal({ free: 20, nobody: 10 });
-    expect(paidBy(300, () => stranger({ source: "one place" }))).to.deep.equal({ free: 250, nobody: 50 });
+    expect(paidBy(300, () => stranger({ source: "one place", client: `client:${strangers}` }))).to.deep.equal({
+      free: 250,
+      nobody: 50,
+    });
     expect(paidBy(300, stranger)).to.deep.equal({ free: 230, nobody: 70 });
     time = 1_000;
     expect(paidBy(30, () => one)).to.deep.equal({ free: 2, nobody: 28 });
@@ -123,6 +126,12 @@ describe("quotas", () => {
       expect([paid[0], tally(paid.slice(1))]).to.deep.equal([first, { free: 499, nobody: 100 }]);
     });
   }
+
+  it("leave half of an address's quota to the neighbors of a client, and a separate one to its seats [SEAT-2]", () => {
+    const rejectedFrom = (client?: string) => paidBy(200, () => stranger({ source: "school", client }), false).free;
+    expect([undefined, "client:a", "client:b"].map(rejectedFrom)).to.deep.equal([125, 125, undefined]);
+    expect(["seat:1/a", "seat:1/b"].map(rejectedFrom)).to.deep.equal([20, 20]);
+  });
 
   it("give a seat its move each half turn, whatever anyone sends, also from its address and its account", () => {
     const mine = { source: "here", signer: "me", game: SPONSORED };

@@ -25,9 +25,30 @@ describe("reservations", () => {
     }
   }
 
-  it("end at 2.5 % of the clock for an address, 25 % for anyone, 40 % for sponsored games, and half for stakers", () => {
+  it("end at 2.5 % of the clock for an anonymous address, 25 % for anyone, 40 % for sponsored games, and half for stakers", () => {
     expect([fill({ source: "one" }), fill(), fill({ isSponsored: true })]).to.deep.equal([10, 90, 60]);
     expect([fill({ stakes: [["1 %", 5_000]] }), fill({ stakes: [["99 %", 495_000]] })]).to.deep.equal([2, 38]);
+  });
+
+  it("give each client three tables, also after its anonymous neighbors have taken theirs", () => {
+    const source = "school";
+    expect([fill({ source }), fill({ source, client: "client:a" })]).to.deep.equal([10, 3]);
+    reservations.update([{ index: tables, after: undefined }]);
+    expect(fill({ source, client: "client:a" })).to.equal(1);
+    expect(fill({ source: "home", client: "client:b" })).to.equal(13);
+  });
+
+  it("have room for a table for each of thirty clients at one address, and end at a quarter for that address", () => {
+    const booked = Array.from({ length: 50 }, (_, i) => {
+      const offer = reservations.offer(TABLE, {
+        source: "school",
+        client: `client:${i}`,
+        isSponsored: true,
+        stakes: [],
+      });
+      return offer !== undefined && (reservations.book(i, offer), true);
+    });
+    expect([booked.indexOf(false), fill({ source: "school", isSponsored: true })]).to.deep.equal([40, 0]);
   });
 
   it("count a slow table as one with turns of four minutes, so that its moves cannot all come at once", () => {

@@ -50,7 +50,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
           poll();
         }),
       ];
-      await own.follow(signal).finally(() => ends.forEach((end) => end()));
+      await own.follow(signal, server).finally(() => ends.forEach((end) => end()));
     };
     follow().catch((error: unknown) => (problem.value = formatError(error)));
     return () => closed.abort();

@@ -1,0 +1,66 @@
+import type { Source } from "../sequencer/intake/source";
+
+/** The size of a round. A message counts as `MESSAGE_BYTES` plus its own size, so a round has at most 16 messages. */
+const ROUND_BYTES = 131_072;
+const MESSAGE_BYTES = 8_192;
+
+interface Job {
+  readonly bytes: number;
+  readonly start: () => void;
+}
+
+/**
+ * Holds messages from outside the seat lane in the main thread, and passes them to the L2 thread in small rounds. The
+ * next round starts when the thread has read the previous one, so a seat's message is never behind more than one round.
+ * IP addresses take turns, and so do the clients at each address.
+ *
+ * A round does not wait for responses. Otherwise a few slow requests, such as transactions in a full mempool, would hold
+ * up all others.
+ */
+export class PublicQueue {
+  private readonly addresses = new Map<string, Map<string, Job[]>>();
+  private isRunning = false;
+
+  /** @param caughtUp Resolves when the thread has read all earlier messages. Rejects if the thread has ended. */
+  constructor(private readonly caughtUp: () => Promise<void>) {}
+
+  /** Calls `send` when it is the source's turn, and returns its result. The caller bounds the number of waiting calls. */
+  pass<Value>({ id, address }: Source, bytes: number, send: () => Promise<Value>): Promise<Value> {
+    return new Promise((resolve) => {
+      const clients = this.addresses.get(address) ?? new Map<string, Job[]>();
+      const jobs = clients.get(id) ?? [];
+      jobs.push({ bytes, start: () => resolve(send()) });
+      this.addresses.set(address, clients.set(id, jobs));
+      if (!this.isRunning) void this.run();
+    });
+  }
+
+  private async run(): Promise<void> {
+    this.isRunning = true;
+    while (this.addresses.size > 0) {
+      for (let left = ROUND_BYTES; left > 0 && this.addresses.size > 0;) {
+        const job = this.next();
+        left -= MESSAGE_BYTES + job.bytes;
+        job.start();
+      }
+      await this.caughtUp().catch(() => undefined);
+    }
+    this.isRunning = false;
+  }
+
+  /** Removes the first job, and moves its client and its address to the back of their rotations. */
+  private next(): Job {
+    const [address, clients] = shift(this.addresses);
+    const [id, jobs] = shift(clients);
+    const job = jobs.shift() as Job;
+    if (jobs.length > 0) clients.set(id, jobs);
+    if (clients.size > 0) this.addresses.set(address, clients);
+    return job;
+  }
+}
+
+function shift<Value>(map: Map<string, Value>): readonly [string, Value] {
+  const first = map.entries().next().value as [string, Value];
+  map.delete(first[0]);
+  return first;
+}

@@ -1,0 +1,168 @@
+import { once } from "node:events";
+import { expect } from "chai";
+import { getBytes, hexlify } from "ethers";
+import { WebSocket } from "ws";
+import { SEATS_PATH } from "../../../../../protocol/api/seats";
+import { MAX_MOVE_BYTES } from "../../../../../protocol/game/gameCall";
+import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { MAX_SEAT_BYTES, seatSubject } from "../../../../../relayer/layer2/sequencer/api/seatLane";
+import { balanceOf, until } from "../../../../support/layer2/sequencer";
+import { VENUE, walletOf } from "../../../../support/scenes/layer2Scene";
+import { withSeats, type SeatScene } from "../../../../support/scenes/seatScene";
+
+const SUBMIT = "/rollup/transactions";
+
+async function moveOf(seats: SeatScene, who: number, move: Uint8Array, session = seats.session): Promise<string> {
+  const shown = (await seats.scene.api.session(session))!;
+  return hexlify(await (await seats.scene.account(who)).signMove(shown, who, move));
+}
+
+async function connect({ origin }: SeatScene, token = "") {
+  const socket = new WebSocket(`${origin.replace("http", "ws")}/rollup/ws?token=${token}`);
+  const received: Record<string, unknown>[] = [];
+  socket.on("message", (data) => received.push(JSON.parse(String(data)) as Record<string, unknown>));
+  await once(socket, "open");
+  let count = 0;
+  const ask = async (request: object) => {
+    const id = count++;
+    socket.send(JSON.stringify({ id, ...request }));
+    await until(() => received.some((each) => each.id === id));
+    return received.find((each) => each.id === id)!;
+  };
+  return { socket, received, ask };
+}
+
+describe("The seat lane", () => {
+  it(
+    "issues a token only for a current request that a seat's key signed for this table and rollup [SEAT-1]",
+    withSeats(async (seats) => {
+      const second = Math.floor(Date.now() / 1_000);
+      const responses = [
+        await seats.requestToken(0),
+        await seats.requestToken(2),
+        await seats.requestToken(0, { opening: seats.session.opening + 1n }),
+        await seats.requestToken(0, { index: balanceOf(0) }),
+        await seats.requestToken(0, {}, { ...VENUE, chainId: 1n }),
+        await seats.requestToken(0, { until: second - 1 }),
+        await seats.requestToken(0, { until: second + 3_600 }),
+      ];
+      expect(responses.map(({ status }) => status)).to.deep.equal([200, 403, 403, 403, 403, 400, 400]);
+      const token = await seats.tokenOf(0);
+      const renewed = (await (await seats.send(SEATS_PATH, token, {})).json()) as { token: string };
+      expect(seats.tokens.subjectOf(renewed.token)).to.equal(seats.tokens.subjectOf(token));
+      expect(seatSubject(2 ** 32 - 1, 2n ** 256n - 1n, new Uint8Array(20)).length).to.be.at.most(64);
+    }),
+  );
+
+  it(
+    "serves a token for its own table and moves, and for nothing else [SEAT-1]",
+    withSeats(async (seats) => {
+      const [token, other] = [await seats.tokenOf(0), await seats.open()];
+      await seats.join(1, other);
+      const own = await moveOf(seats, 0, Uint8Array.of(4));
+      const foreign = [
+        await moveOf(seats, 0, Uint8Array.of(4), other),
+        await moveOf(seats, 1, Uint8Array.of(4)),
+        hexlify(encodeTransaction({ kind: "SessionSettle", session: other.index })),
+        hexlify(encodeTransaction({ kind: "SessionTimeout", session: seats.session.index })),
+      ];
+      const paths = [
+        "/rollup",
+        "/rollup/ping",
+        "/rollup/entries",
+        `/rollup/sessions/${other.index}`,
+        "/rollup/leaves/1",
+      ];
+      for (const path of paths) expect((await seats.send(path, token)).status, path).to.equal(403);
+      expect((await seats.send(`/rollup/sessions/${seats.session.index}?token=${token}`)).status).to.equal(200);
+      const { ask } = await connect(seats, token);
+      for (const submit of [...foreign.map((each) => [each]), [own, own]])
+        expect(await ask({ submit })).to.include({ error: "WRONG_SEAT" });
+      for (const subscribe of [{ sessions: [other.index] }, { batches: true }, { owners: [walletOf(0).address] }])
+        expect(await ask({ subscribe })).to.include({ error: "WRONG_SEAT" });
+      const accepted = await seats.send(SUBMIT, token, { transactions: [own] });
+      expect(await accepted.json()).to.have.nested.property("results[0].status");
+      expect((await seats.send(SUBMIT, token, { transactions: [foreign[0]] })).status).to.equal(403);
+    }),
+  );
+
+  it(
+    "does not serve a token for another table at the same leaf, or after its key has left the seat [SEAT-1]",
+    withSeats(async (seats) => {
+      const { index, opening } = seats.session;
+      const earlier = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);
+      expect(await (await connect(seats, earlier)).ask({ subscribe: { sessions: [index] } })).to.have.property("error");
+      expect((await seats.send(`/rollup/leaves/${index}`, earlier)).status).to.equal(403);
+
+      const waiting = await seats.open(3);
+      await seats.join(1, waiting);
+      const left = await seats.tokenOf(1, waiting);
+      const { ask, received } = await connect(seats, left);
+      await ask({ subscribe: { sessions: [waiting.index] } });
+      await (await seats.scene.account(1)).leaveSession(waiting, balanceOf(1));
+      await seats.join(2, waiting);
+      expect(seats.tokens.subjectOf(await seats.tokenOf(2, waiting))).not.to.equal(seats.tokens.subjectOf(left));
+      expect((await seats.send(SEATS_PATH, left, {})).status).to.equal(403);
+      expect(received.slice(1)).to.deep.equal([{ event: "session", index: waiting.index, session: null }]);
+    }),
+  );
+
+  it(
+    "lets the probe call only its own route",
+    withSeats(async (seats) => {
+      const probe = seats.tokens.issue("seat:probe", 60);
+      for (const path of ["/rollup", `/rollup/sessions/${seats.session.index}`, "/rollup/sessions/NaN"])
+        expect((await seats.send(path, probe)).status, path).to.equal(403);
+      expect((await seats.send(SEATS_PATH, probe, {})).status).to.equal(403);
+      expect(await (await connect(seats, probe)).ask({ subscribe: {} })).to.include({ error: "WRONG_SEAT" });
+      await seats.send("/rollup/ping", probe);
+      expect(seats.forwarded).to.equal(1);
+    }),
+  );
+
+  it(
+    "takes a move while the same address and the opponent use up every limit that they can reach [SEAT-2]",
+    withSeats(async (seats) => {
+      const [victim, opponent] = [await seats.tokenOf(0), await seats.tokenOf(1)];
+      const path = `/rollup/sessions/${seats.session.index}`;
+      let release = (): void => undefined;
+      [seats.forwarded, seats.caughtUp] = [0, new Promise((resolve) => (release = resolve))];
+      const flood = Array.from({ length: 40 }, () => seats.send(path));
+      await Promise.all(Array.from({ length: 64 }, () => connect(seats)));
+      await Promise.all(Array.from({ length: 4 }, () => connect(seats, opponent)));
+      for (const token of ["", opponent])
+        expect((await once((await connect(seats, token)).socket, "close"))[0]).to.equal(1_013);
+      expect(seats.forwarded).to.be.at.most(16);
+      await until(async () => (await seats.send(path, opponent)).status === 429);
+
+      const { ask } = await connect(seats, victim);
+      expect(await ask({ subscribe: { sessions: [seats.session.index] } })).to.have.nested.property("session.phase");
+      const moved = await seats.send(SUBMIT, victim, { transactions: [await moveOf(seats, 0, Uint8Array.of(4))] });
+      expect(await moved.json()).to.have.nested.property("results[0].status");
+      release();
+      expect((await Promise.all(flood)).every(({ ok }) => ok)).to.equal(true);
+    }),
+  );
+
+  it(
+    "has room for the largest move, and for no larger body than the proxy allows",
+    withSeats(async (seats) => {
+      const token = await seats.tokenOf(0);
+      const largest = { transactions: [await moveOf(seats, 0, new Uint8Array(MAX_MOVE_BYTES))] };
+      expect(JSON.stringify(largest).length).to.be.below(MAX_SEAT_BYTES / 2);
+      expect((await seats.send(SUBMIT, token, largest)).status).to.equal(200);
+      expect((await seats.send(SUBMIT, token, { transactions: ["0".repeat(MAX_SEAT_BYTES)] })).status).to.equal(413);
+    }),
+  );
+
+  it(
+    "responds to preflights in the main thread, and lets browsers cache them",
+    withSeats(async (seats) => {
+      const { status, headers } = await fetch(`${seats.origin}/rollup/games`, { method: "OPTIONS" });
+      expect([status, seats.forwarded, headers.get("access-control-max-age")]).to.deep.equal([204, 0, "7200"]);
+      expect(headers.get("access-control-allow-headers")).to.contain("authorization");
+      const rejected = await seats.send("/rollup", await seats.tokenOf(0));
+      expect(rejected.headers.get("access-control-allow-origin")).to.equal("*");
+    }),
+  );
+});

@@ -1,0 +1,14 @@
+import { expect } from "chai";
+import { SourceLimit } from "../../../../../relayer/layer2/sequencer/intake/source";
+
+describe("A limit by source", () => {
+  it("follows the client up to its address's ceiling and a total, none of which a seat depends on [SEAT-2]", () => {
+    const rates = { perSecond: 1, burst: 4, clientsPerAddress: 2 };
+    const limit = new SourceLimit(rates, { monotonic: () => 0 }, { perSecond: 1, burst: 10 });
+    const allowed = (id: string, address: string): number =>
+      Array.from({ length: 20 }, () => limit.allows({ id, address })).filter(Boolean).length;
+    expect(["school", "client:a", "client:b"].map((id) => allowed(id, "school"))).to.deep.equal([4, 4, 0]);
+    expect(allowed("client:c", "elsewhere")).to.equal(2);
+    expect(["seat:1/a", "seat:1/b"].map((id) => allowed(id, "school"))).to.deep.equal([4, 4]);
+  });
+});

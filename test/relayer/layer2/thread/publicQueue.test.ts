@@ -1,0 +1,39 @@
+import { setImmediate } from "node:timers/promises";
+import { expect } from "chai";
+import { PublicQueue } from "../../../../relayer/layer2/thread/publicQueue";
+
+describe("The queue of public messages", () => {
+  let catchUp: () => void;
+  let queue: PublicQueue;
+  let sent: string[];
+
+  beforeEach(() => {
+    [queue, sent] = [new PublicQueue(() => new Promise((resolve) => (catchUp = resolve))), []];
+  });
+
+  /** Queues messages that never get a response. */
+  function add(id: string, address: string, count: number, bytes = 0): void {
+    for (let i = 0; i < count; i++) void queue.pass({ id, address }, bytes, () => new Promise(() => sent.push(id)));
+  }
+
+  async function round(): Promise<readonly string[]> {
+    sent = [];
+    catchUp();
+    await setImmediate();
+    return sent;
+  }
+
+  it("passes on at most 16 messages, or one large one, until the thread has read them [SEAT-2]", async () => {
+    add("small", "a", 17);
+    expect([sent.length, (await round()).length]).to.deep.equal([1, 16]);
+    add("large", "a", 3, 200_000);
+    expect(await round()).to.deep.equal(["large"]);
+  });
+
+  it("serves addresses in turn, and the clients of each address in turn", async () => {
+    add("flood", "school", 100);
+    add("pupil", "school", 1);
+    add("visitor", "elsewhere", 1);
+    expect((await round()).slice(0, 4)).to.deep.equal(["flood", "visitor", "pupil", "flood"]);
+  });
+});
