@@ -166,8 +166,9 @@ export class Table {
   /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
     const sources: { -readonly [Name in keyof PostedSources]: PostedSources[Name] } = { ...options.forcing };
-    const [isHurried, onLate] = [() => this.view.phase === "playing", () => this.compare()];
-    if (sources.posted) sources.posted = impatient(sources.posted, isHurried, onLate);
+    const isHurried = (): boolean =>
+      this.view.position !== undefined && this.view.phase !== "gone" && !this.view.isPaid;
+    if (sources.posted) sources.posted = impatient(sources.posted, isHurried, () => this.compare());
     this.posted = new PostedWatch(options.rules, sources, () => this.now());
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }

@@ -1,6 +1,12 @@
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
+import { Bot } from "../../../devnet/traffic/bots";
+import type { MatchmakingTicket } from "../../../protocol/api/lobby";
+import { serverAt } from "../../../sdk/command/studio";
+import { ask } from "../../../sdk/site/server";
+import { tablesOffered } from "../../../sdk/site/tableSettings";
+import type { Fetch } from "../../../sdk/transport/fetch";
 import { picture } from "./audit";
 import { button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
@@ -71,6 +77,27 @@ describe("A player in trouble", () => {
     await theirs(bob, "Row 2, column 2");
     await mark(bob, 0);
     await turn(ada);
+  });
+
+  it("finishes a game while the web server is gone [SEAT-2]", async () => {
+    const site = serverAt(local.webApp.url);
+    const [free] = tablesOffered(await ask(site, "/games/tic-tac-toe"), 2, { max: 0n, fast: 0n });
+    const [bots, sitting] = [[] as Bot[], [] as Promise<void>[]];
+    while (bots.length < 2) {
+      let seated = (): void => undefined;
+      sitting.push(new Promise((resolve) => (seated = resolve)));
+      const fetcher: Fetch = (url, init) => {
+        if (url.endsWith("/rollup/seats")) seated();
+        return site.fetcher(url, init);
+      };
+      bots.push(new Bot({ ...site, fetcher }, 300));
+    }
+    const ticket = { ...(free as MatchmakingTicket), room: bots[0]?.address };
+    const games = Promise.all(bots.map((bot) => bot.play(ticket, AbortSignal.timeout(60_000))));
+    await Promise.race([Promise.all(sitting), games]);
+    await local.site.without("web", async () => {
+      expect((await games).map((view) => view?.isPaid)).to.deep.equal([true, true]);
+    });
   });
 
   it("plays in one tab, goes on at a second device, and takes the seat back", async () => {

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { WebSocket } from "ws";
@@ -69,6 +70,12 @@ class Players {
     await until(() => this.tables.every(({ view }) => view.isPaid));
   }
 
+  /** Stands for a request that gets no response until the players leave. */
+  async hang(): Promise<never> {
+    if (!this.closed.signal.aborted) await once(this.closed.signal, "abort");
+    throw new TypeError("no response");
+  }
+
   async leave(): Promise<void> {
     this.closed.abort();
     await Promise.all(this.following);
@@ -91,7 +98,7 @@ describe("A table in the seat lane", () => {
   it(
     "finishes its game while the web server hangs and the sequencer serves only seat tokens [SEAT-2]",
     withPlayers(async (players) => {
-      const hangs = (): Promise<never> => new Promise(() => undefined);
+      const hangs = (): Promise<never> => players.hang();
       let posted = (): Promise<undefined> => Promise.resolve(undefined);
       await players.sit({ forcing: { ask: hangs, afterMs: 0, posted: () => posted(), witness: hangs } });
       await until(() => players.subscribed === 2);

@@ -10,7 +10,7 @@ import { acceptTokens } from "../../../runtime/http/client";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { Tokens } from "../../../runtime/http/tokens";
 import { systemClock } from "../../../runtime/systemClock";
-import type { SessionId } from "../../../sdk/layer2/terms";
+import type { ShownSession } from "../../../sdk/layer2/terms";
 import { ticTacToeRules } from "../games/ticTacToeRules";
 import { balanceOf, now } from "../layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "./layer2Scene";
@@ -22,7 +22,7 @@ export const signTextAs = async (who: number, text: string): Promise<string> =>
 export class SeatScene {
   readonly tokens = new Tokens("a".repeat(64));
   origin = "";
-  session!: SessionId;
+  session!: ShownSession;
   /** The L2 thread reads no round of public messages before this resolves. */
   caughtUp: Promise<void> = Promise.resolve();
   /** The number of requests that have reached the L2 thread. */
@@ -56,13 +56,13 @@ export class SeatScene {
   }
 
   /** Opens a table for player 0. */
-  async open(players = 2): Promise<SessionId> {
+  async open(players = 2): Promise<ShownSession> {
     const terms = { players, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 100n };
     const opener = await this.scene.account(0);
     return (await opener.openSession(balanceOf(0), { ...terms, game: this.scene.game, startBy: now() + 600n })).session;
   }
 
-  async join(who: number, session: SessionId): Promise<void> {
+  async join(who: number, session: ShownSession): Promise<void> {
     await (await this.scene.account(who)).joinSession(session, balanceOf(who), now() + 600n);
   }
 
