@@ -158,8 +158,9 @@ export class SeatLane {
       const response = await this.socket?.ask({ submit: transactions });
       return response?.results === undefined ? undefined : reply(200, response);
     }
-    const session = url.includes("/rollup/sessions/") ? (await this.socket?.subscribe())?.session : undefined;
-    return session === undefined ? undefined : reply(session === null ? 404 : 200, session);
+    const response = await this.socket?.subscribe();
+    const found = url.includes("/rollup/sessions/") ? response?.session : response?.finished;
+    return found === undefined ? undefined : reply(found === null ? 404 : 200, found);
   }
 
   private async overHttp(url: string, init: Parameters<Fetch>[1]): Promise<Reply> {

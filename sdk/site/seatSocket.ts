@@ -10,7 +10,7 @@ const DOUBT_MS = 2_500;
 const DEAD_MS = 25_000;
 
 /** A message from the sequencer. None of its fields can be trusted to have any format. */
-type Message = Partial<Record<"id" | "event" | "session" | "results", unknown>>;
+type Message = Partial<Record<"id" | "event" | "session" | "finished" | "results", unknown>>;
 
 /** One WebSocket connection in the seat lane, which is subscribed to the seat's table. */
 export class SeatSocket {

@@ -5,7 +5,7 @@ import { addressKey } from "../execution/ownerIndex";
 import { hashKey, type BatchStatus } from "../execution/receipts";
 import { isSeat, type Source } from "../intake/source";
 import type { Sequencer, SequencerNotification } from "../sequencer";
-import type { JsonValue } from "./leafJson";
+import { leafJson, type JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
@@ -167,15 +167,20 @@ export class Layer2Socket implements SocketHandler {
     }
   }
 
-  /** Subscribes a seat to its own table. The response includes the session, so that the seat needs no HTTP request. */
-  private subscribeSeat(client: Client, topics: Topics): { readonly subscribed: number; readonly session: JsonValue } {
+  /** Subscribes a seat to its own table. The response has the session or its result, which saves an HTTP request. */
+  private subscribeSeat(client: Client, topics: Topics): Record<string, JsonValue> {
     const [{ state }, index] = [this.deps.sequencer, tableIndexOf(client.source.id)];
     requireScope(state, client.source.id);
     const { transactions, owners, batches, sessions } = topics;
     if (batches || transactions.length + owners.length > 0 || sessions.some((each) => each !== index))
       throw outsideSeat();
     this.change(client, topics, "add");
-    return { subscribed: topicsOf(client), session: sessionJson(state as PendingState, index) ?? null };
+    const leaf = state?.leaf(index);
+    return {
+      subscribed: topicsOf(client),
+      session: sessionJson(state as PendingState, index) ?? null,
+      ...(leaf?.kind === "FinishedSession" && { finished: leafJson(index, leaf) }),
+    };
   }
 
   private subscribe(client: Client, topics: Topics): void {
