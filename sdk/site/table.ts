@@ -13,7 +13,7 @@ import { Mutex } from "../mutex";
 import { impatient } from "./impatient";
 import { playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
-import type { SeatLane } from "./seatLane";
+import { SeatLane } from "./seatLane";
 import type { Server } from "./server";
 import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
@@ -184,18 +184,13 @@ export class Table {
    *   token and plays through that lane, so that other traffic cannot delay the moves.
    */
   async follow(signal: AbortSignal, server?: Server): Promise<void> {
-    const opening = this.openLane(server).catch(() => undefined);
-    // Give the lane a moment to load, so that a stored token already applies to the first request.
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    await Promise.race([opening, new Promise((resolve) => (timer = setTimeout(resolve, RETRY_MS)))]);
-    clearTimeout(timer);
-    await this.run(signal).finally(() => void opening.then(() => this.lane?.stop(!signal.aborted)));
+    await this.openLane(server);
+    await this.run(signal).finally(() => this.lane?.stop(!signal.aborted));
   }
 
   private async openLane(server: Server | undefined): Promise<void> {
     const { key, venue, signText } = this.options.player ?? {};
     if (!server || !key || !venue || !signText) return;
-    const { SeatLane } = await import("./seatLane");
     this.lane = new SeatLane({
       ...{ ...this.options, server, player: { key, venue, signText } },
       isSeated: () => this.view.seat !== undefined && !this.view.isElsewhere && !this.view.isPaid,
