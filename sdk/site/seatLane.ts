@@ -59,8 +59,8 @@ export class SeatLane {
   }
 
   /**
-   * A client for the requests that a seat token allows: reading the table, and submitting a move or the settlement. It is
-   * `undefined` while there is neither a token nor a working socket.
+   * A client for the requests that a seat token allows: reading the table, and submitting a move or the settlement.
+   * It is `undefined` while there is neither a token nor a working socket.
    */
   get api(): SequencerApi | undefined {
     return this.isLive || this.query() !== undefined ? this.client : undefined;

@@ -319,7 +319,7 @@ export class Table {
    * if the next iteration should run immediately.
    */
   private async step(): Promise<boolean> {
-    // A move that is ready goes out before anything is read. A failure is reported after the reads, which may explain it.
+    // A move that is ready is sent first. A failure is reported after the reads, which may explain it.
     const [{ session, player }, { api, pending }] = [this.options, this];
     const isReady = pending !== undefined && (pending.reveals !== true || this.posted.isFast) && !this.view.differs;
     const sent = isReady ? this.send() : undefined;

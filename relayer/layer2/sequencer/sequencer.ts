@@ -66,8 +66,8 @@ const MAX_RETRY_MS = 15_000;
 /** Amount of work executed before yielding to the event loop, in units of one transfer. */
 const CHUNK = 64;
 /**
- * Rate limits, per source and in total, on searches for the nonce that an invalid signature was made for. Each search costs
- * up to 16 signature recoveries in the execution thread.
+ * Rate limits, per source and in total, on searches for the nonce that an invalid signature was made for. Each search
+ * costs up to 16 signature recoveries in the execution thread.
  */
 const SEARCHES = { perSecond: 2.5, burst: 25, clientsPerAddress: 2 };
 const ALL_SEARCHES = { perSecond: 20, burst: 200 };

@@ -83,8 +83,8 @@ function withoutToken(url: string): string {
 }
 
 /**
- * Counts a request as waiting for the L2 thread until the returned function is called. A request counts until the thread
- * responds, even if its client disconnects.
+ * Counts a request as waiting for the L2 thread until the returned function is called. A request counts until the
+ * thread responds, even if its client disconnects.
  * @throws An `HttpError` if too many requests are waiting.
  */
 function countWaiting(waiting: ClientCounter, sender: Client, units: number): () => void {

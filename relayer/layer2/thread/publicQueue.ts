@@ -14,8 +14,8 @@ interface Job {
  * next round starts when the thread has read the previous one, so a seat's message is never behind more than one round.
  * IP addresses take turns, and so do the clients at each address.
  *
- * A round does not wait for responses. Otherwise a few slow requests, such as transactions in a full mempool, would hold
- * up all others.
+ * A round does not wait for responses. Otherwise a few slow requests, such as transactions in a full mempool, would
+ * hold up all others.
  */
 export class PublicQueue {
   private readonly addresses = new Map<string, Map<string, Job[]>>();
@@ -24,7 +24,7 @@ export class PublicQueue {
   /** @param caughtUp Resolves when the thread has read all earlier messages. Rejects if the thread has ended. */
   constructor(private readonly caughtUp: () => Promise<void>) {}
 
-  /** Calls `send` when it is the source's turn, and returns its result. The caller bounds the number of waiting calls. */
+  /** Calls `send` when it is the source's turn, and returns its result. The caller limits how many calls wait. */
   pass<Value>({ id, address }: Source, bytes: number, send: () => Promise<Value>): Promise<Value> {
     return new Promise((resolve) => {
       const clients = this.addresses.get(address) ?? new Map<string, Job[]>();

@@ -122,7 +122,7 @@ export class Layer2Socket implements SocketHandler {
     }
   }
 
-  /** Ends the subscriptions of seat tokens that are no longer valid for the table at a leaf, and notifies their clients. */
+  /** Ends the subscriptions of seat tokens that are no longer valid for a leaf, and notifies their clients. */
   private endPastSeats(state: PendingState, index: number): void {
     for (const client of this.subscribers.of(topicOf.session(index)) ?? []) {
       if (!isSeat(client.source.id) || mayRead(state, client.source.id)) continue;

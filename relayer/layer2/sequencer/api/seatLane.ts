@@ -33,7 +33,7 @@ export const seatSubject = (index: number, opening: bigint, key: Uint8Array): st
 /** Returns the leaf index of the table that a seat token's subject names. It is NaN for the probe. */
 export const tableIndexOf = (subject: string): number => Number.parseInt(subject.slice(SEAT_SUBJECT.length), 10);
 
-/** Returns `client` with the subject of the request's seat token as its `id`, or undefined if there is no such token. */
+/** Returns `client` with the subject of the request's seat token as its `id`, or undefined if it has none. */
 export function seatOf(server: Server, request: IncomingMessage, client: Client): Client | undefined {
   const verified = client.token === undefined ? verifiedToken(server, request) : undefined;
   return verified && isSeat(verified.subject) ? { ...client, id: verified.subject, token: verified.token } : undefined;

@@ -11,8 +11,8 @@ export type Source = Pick<Client, "id" | "address">;
 export const isSeat = (id: string): boolean => id.startsWith(SEAT_SUBJECT);
 
 /**
- * Limits how often a source may cause some work. A client counts against the ceiling of its IP address. A seat does not,
- * so that its neighbors cannot lock it out.
+ * Limits how often a source may cause some work. A client counts against the ceiling of its IP address. A seat does
+ * not, so that its neighbors cannot lock it out.
  */
 export class SourceLimit {
   private readonly clients: ClientRateLimit;

@@ -78,8 +78,8 @@ export class Reservations {
   }
 
   /**
-   * Returns the reservation that a table would get, or undefined if there is not enough capacity. A client that has used
-   * up its own tables is treated like an anonymous one, so a token never makes it worse off.
+   * Returns the reservation that a table would get, or undefined if there is not enough capacity. A client that has
+   * used up its own tables is treated like an anonymous one, so a token never makes it worse off.
    */
   offer(settings: TableSettings, { source, client, isSponsored, stakes }: Applicant): Reservation | undefined {
     const load = this.loadOf(settings);
