@@ -323,7 +323,7 @@ export class Table {
     const [{ session, player }, { api, pending }] = [this.options, this];
     const isReady = pending !== undefined && (pending.reveals !== true || this.posted.isFast) && !this.view.differs;
     const sent = isReady ? this.send() : undefined;
-    await sent?.catch(() => undefined);
+    await sent?.catch(() => (this.isOld = true));
     const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
     // Read the posted state first, because an honest sequencer is never behind a batch posted before it was queried.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
