@@ -2,7 +2,6 @@ import { verifyTypedData, type TypedDataDomain } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
 import { clientOf } from "../../../../runtime/http/client";
-import { clientIp } from "../../../../runtime/http/clientIp";
 import { FairRate } from "../../../../runtime/http/fairShare";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { systemClock } from "../../../../runtime/systemClock";
@@ -30,11 +29,9 @@ export function loanRoutes(
   rate: SubmissionRate,
 ): void {
   const lookups = new FairRate(...LOOKUPS, systemClock);
-  api.options("/rollup/loans", async (_request, reply) => reply.status(204).send());
-
   api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
     const { signature, ...loan } = parseRequest(signedLoan, request.body);
-    rate.require(clientIp(request.ip), LOAN_COST);
+    rate.require(clientOf(request), LOAN_COST);
     const lender = lenderOf(domain, loan, signature);
     if (!lookups.allows(clientOf(request))) throw rateLimited();
     await shares.lend(lender, loan);
