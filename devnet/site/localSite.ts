@@ -15,6 +15,12 @@ import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
 import { until } from "./passTime";
 
+/** The settings that `site init` writes in place of those in `LOCAL`. */
+const BEHIND_PROXY = {
+  ...{ web: { proxies: ["127.0.0.1"] }, stake: undefined },
+  ...{ indexer: {}, files: {}, nostr: {}, sequencer: {}, sponsor: {} },
+};
+
 /** A site that runs on a local network, as started by `npm run site -- run`. */
 export interface LocalSite {
   /** The URL of the site's web server. */
@@ -44,6 +50,8 @@ export async function startLocalSite(
     readonly filesOrigin: string;
     readonly identity: object;
     readonly apps?: readonly LocalApplication[];
+    /** Set to true to keep the limits of a public site, for a site that runs behind the real proxy. */
+    readonly hasDefaultLimits?: boolean;
   },
 ): Promise<LocalSite> {
   const { home, remote } = chains;
@@ -60,8 +68,9 @@ export async function startLocalSite(
     walletRpc: chain.node.url,
   });
   const appSettings = options.apps?.reduce((all, app) => ({ ...all, ...app.sponsorSettings }), {});
+  const local = options.hasDefaultLimits === true ? BEHIND_PROXY : LOCAL;
   const file = {
-    ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
+    ...{ name: NAME, stake: local.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
     ...{ origin: options.origin, filesOrigin: options.filesOrigin },
     shopkeeper: options.shopkeeper,
     tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
@@ -69,14 +78,14 @@ export async function startLocalSite(
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
       await chainOf(remote, LOCAL.chains.names.remote),
     ],
-    web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
-    indexer: { ...LOCAL.indexer, port: indexer },
-    files: { ...LOCAL.files, port: files },
-    nostr: { ...LOCAL.nostr, port: nostr },
+    web: { ...local.web, port: web, airdrops: "airdrops" },
+    indexer: { ...local.indexer, port: indexer },
+    files: { ...local.files, port: files },
+    nostr: { ...local.nostr, port: nostr },
     identity: { ...options.identity, port: identity },
-    sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    sequencer: { ...local.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
-    sponsor: { ...LOCAL.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+    sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
   const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");

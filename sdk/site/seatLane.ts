@@ -3,6 +3,7 @@ import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { SequencerApi } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { request, type Fetch } from "../transport/fetch";
+import { fetcherOf } from "./clientToken";
 import type { KeyStore, PlayerAccount } from "./playerAccount";
 import { SeatSocket } from "./seatSocket";
 import type { Server } from "./server";
@@ -164,8 +165,9 @@ export class SeatLane {
   }
 
   private async overHttp(url: string, init: Parameters<Fetch>[1]): Promise<Reply> {
-    const [{ fetcher }, query] = [this.options.server, this.query()];
-    if (query === undefined) return fetcher(url, init);
+    const [{ server }, query] = [this.options, this.query()];
+    const { fetcher } = server;
+    if (query === undefined) return fetcherOf(server)(url, init);
     // With the token in the URL and a plain-text body, a page on another origin needs no preflight request.
     const response = await fetcher(url + query, { ...init, headers: {} });
     if (response.status !== 403 && response.status !== 429) return response;
@@ -176,6 +178,6 @@ export class SeatLane {
       this.socket?.close();
     }
     await response.text();
-    return fetcher(url, init);
+    return fetcherOf(server)(url, init);
   }
 }

@@ -583,7 +583,7 @@ export async function postIdle(
 
 export const SALT = id("salt");
 
-type Witness = ReturnType<typeof witnessOf>;
+type WitnessStruct = ReturnType<typeof witnessOf>;
 
 function witnessOf(posted: PostedBatch, at: number) {
   const { witness, entries } = posted.segments[at]!;
@@ -596,7 +596,7 @@ function witnessOf(posted: PostedBatch, at: number) {
 }
 
 /** Returns the commitment to a fraud proof with the given witness. */
-export function commitmentTo(batchHash: string, segment: number, witness: Witness, prover: string): string {
+export function commitmentTo(batchHash: string, segment: number, witness: WitnessStruct, prover: string): string {
   const witnessType = "tuple(uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries)";
   const types = ["bytes32", "uint256", witnessType, "address", "bytes32"];
   return ethers.keccak256(AbiCoder.defaultAbiCoder().encode(types, [batchHash, segment, witness, prover, SALT]));

@@ -1,0 +1,91 @@
+import { Signature, Wallet } from "ethers";
+import { generateSecretKey } from "nostr-tools/pure";
+import { until } from "../../../devnet/site/passTime";
+import type { GameWithRules } from "../../../protocol/api/hostedGames";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { Chat } from "../../../sdk/chat/chat";
+import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { findTable } from "../../../sdk/site/lobby";
+import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/playerAccount";
+import { ask, type Server } from "../../../sdk/site/server";
+import { Table, type TableView } from "../../../sdk/site/table";
+import { tablesOffered } from "../../../sdk/site/tableSettings";
+import { forcingAt, watch } from "../../../sdk/site/watch";
+import { siteClient, type Route } from "../siteClient";
+
+/** The tic-tac-toe cells that each seat marks, by the number of moves that it has made. Seat 0 wins. */
+const CELLS = [
+  ["0x00", "0x01", "0x02"],
+  ["0x03", "0x04"],
+] as const;
+
+/** The number of players who have completed each activity. */
+export interface Lesson {
+  readonly signedUp: number;
+  readonly chatted: number;
+  readonly played: number;
+}
+
+type Pupil = Awaited<ReturnType<typeof signUp>>;
+
+/**
+ * Has an even number of new players at one IP address open accounts at the same time, send each other a chat message,
+ * meet in the lobby, and play a free game to its end. Rejects with the first error that any of them gets.
+ */
+export async function holdLesson(route: Route, size: number, signal: AbortSignal): Promise<Lesson> {
+  const pupils = await Promise.all(Array.from({ length: size }, () => signUp(siteClient(route))));
+  try {
+    await Promise.all(pupils.map(openChat));
+    const chatted = await Promise.all(pupils.map((pupil, at) => greet(pupil, pupils[at ^ 1] as Pupil)));
+    const views = await Promise.all(pupils.map((pupil) => play(pupil, signal)));
+    const played = views.filter((view) => view?.isPaid === true && `${view.position?.shares}` === "10000,0");
+    return { signedUp: pupils.length, chatted: chatted.length, played: played.length };
+  } finally {
+    for (const { chat } of pupils) chat.close();
+  }
+}
+
+async function signUp(server: Server) {
+  const [wallet, store, network] = [Wallet.createRandom(), memoryKeyStore(), await ask<ReadyNetwork>(server, "/network")];
+  const account = wallet.address.toLowerCase();
+  const player = await enter(server, network, keyOwner(account, async () => wallet.privateKey), store, 0n);
+  const { chainId, rollup } = network;
+  const identity = { chainId, rollup, account, secret: generateSecretKey() };
+  const chat = new Chat({ ...identity, origin: server.origin, server, onChange: () => undefined });
+  return { server, network, wallet, store, player, chat };
+}
+
+async function openChat({ chat, wallet }: Pupil): Promise<void> {
+  chat.open();
+  await until("the connection to the chat", async () => chat.state === "unbound");
+  await chat.bind(
+    async ({ domain, types, message }) =>
+      Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized,
+  );
+}
+
+/** Sends a neighbor a message, and resolves when the neighbor's message has arrived. */
+async function greet({ chat, player }: Pupil, neighbor: Pupil): Promise<void> {
+  await chat.send(await chat.befriend(neighbor.player.address), `Hello from ${player.address}`);
+  const expected = `Hello from ${neighbor.player.address}`;
+  await until("the neighbor's message", async () => chat.shown.some(({ text }) => text === expected));
+}
+
+async function play({ server, network, player, store }: Pupil, signal: AbortSignal): Promise<TableView | undefined> {
+  const game = await ask<GameWithRules>(server, "/games/tic-tac-toe");
+  const [ticket] = tablesOffered(game, 2, { max: 0n, fast: 0n });
+  const rules = await rulesOfCode(game.code, game.callGas);
+  const session = ticket && (await findTable({ server, player, ticket, signal }));
+  if (session === undefined) return undefined;
+  const paid = new AbortController();
+  const onView = ({ seat = 0, due, session: shown, isSending, isPaid }: TableView): void => {
+    const nonce = Number(shown?.players[seat]?.nonce);
+    const move = CELLS[seat]?.[nonce];
+    if (isPaid) paid.abort();
+    else if (move !== undefined && due.includes(seat) && !isSending) void table.play({ move, nonce });
+  };
+  const forcing = forcingAt(server, network, session);
+  const table = new Table({ api: player.api, player, session, rules, store, forcing, onView });
+  await watch(server, table, session, AbortSignal.any([signal, paid.signal]));
+  return table.view;
+}

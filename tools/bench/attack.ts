@@ -1,0 +1,180 @@
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { WebSocket } from "ws";
+import { ask, type Server } from "../../sdk/site/server";
+import { holdLesson } from "../../test/support/scenes/classroom";
+import { siteClient } from "../../test/support/siteClient";
+import { readArguments } from "../arguments";
+import { ATTACKS, SHARED_ADDRESS, type Orders, type Responses } from "./attack/attacker";
+import { startPublicSite, type PublicSite } from "./attack/publicSite";
+import { signIn, sitDown, type Player } from "./attack/wageredGames";
+import { residentMegabytes } from "./processTree";
+import { record } from "./record";
+
+// `npm run bench -- attack` attacks a site that runs behind the shipped proxy with its default limits. During each
+// attack, an honest player at the attacker's own IP address plays three games for a wager. It needs Linux and HAProxy.
+// Name attacks as arguments to run only those, without saving the results.
+
+const FOLDER = resolve(__dirname, "../../.data/attack");
+const ADDRESS_COUNTS = [1, 200];
+const TABLES = 3;
+const PUPILS = 30;
+const LATE_MS = 10_000;
+const VISIT_MS = 2_000;
+const SAMPLE_MS = 500;
+const MAX_MEMORY_RATIO = 2;
+/** The length of the outage, which exceeds the 60 seconds that a player has for a move. */
+const OUTAGE_MS = 70_000;
+const LESSON_MS = 600_000;
+
+/** Starts a disturbance, and resolves to a function that ends it. */
+type Disturbance = () => Promise<() => Promise<Responses | undefined>>;
+
+interface Scene {
+  readonly site: PublicSite;
+  readonly honest: Player;
+  readonly opponent: Player;
+}
+
+/** Returns a client that bypasses the proxy, as an attacker who knows when to pause the attack effectively does. */
+function bypassing({ direct }: PublicSite): Server {
+  const routed = (url: string): string =>
+    new URL(url).pathname.startsWith("/rollup") ? url.replace(new URL(url).host, new URL(direct.sequencer).host) : url;
+  return {
+    origin: direct.url,
+    fetcher: (url, init) => fetch(routed(url), init),
+    connect: (url) => new WebSocket(routed(url)),
+  };
+}
+
+function attacking({ site, honest }: Scene, attack: Orders["attack"], addresses: number): Disturbance {
+  const files = join(site.config.web.appDirectory, "files");
+  const [file = ""] = readdirSync(files).sort((a, b) => statSync(join(files, b)).size - statSync(join(files, a)).size);
+  const { origin, filesOrigin, tokenSecret } = site;
+  const orders: Orders = { attack, addresses, origin, filesOrigin, tokenSecret, file, chainId: honest.network.chainId };
+  return async () => {
+    const child = fork(join(__dirname, "attack/attacker.ts"));
+    const send = async (message: object): Promise<unknown> => (child.send(message), (await once(child, "message"))[0]);
+    await send(orders);
+    return async () => {
+      const responses = (await send({})) as Responses;
+      child.disconnect();
+      await once(child, "exit");
+      return responses;
+    };
+  };
+}
+
+/** Samples the processes' memory, and whether a visitor at another address is served, until `signal` aborts. */
+async function observe(site: PublicSite, pids: Readonly<Record<string, number | undefined>>, signal: AbortSignal) {
+  const [megabytes, visits] = [new Map<string, number>(), [] as Promise<boolean>[]];
+  const visitor = siteClient({ ...site, address: "127.0.2.1" });
+  const visit = () => Promise.all([ask(visitor, "/network"), ask(visitor, "/rollup/games")]).then(Boolean, () => false);
+  for (; !signal.aborted; await delay(SAMPLE_MS)) {
+    for (const [name, pid = 0] of Object.entries(pids)) {
+      megabytes.set(name, Math.max(megabytes.get(name) ?? 0, Math.round(residentMegabytes(pid))));
+    }
+    visits.push(Promise.race([visit(), delay(VISIT_MS, false)]));
+  }
+  const served = (await Promise.all(visits)).filter(Boolean).length;
+  return { visitsServedPercent: Math.round((100 * served) / visits.length), megabytes: Object.fromEntries(megabytes) };
+}
+
+/** Plays the games during one disturbance. */
+async function measure({ site, honest, opponent }: Scene, disturb: Disturbance) {
+  const games = [];
+  while (games.length < TABLES) games.push(await sitDown(opponent, honest));
+  const [before, ended] = [await site.processes(), new AbortController()];
+  const stop = await disturb();
+  const observing = observe(site, before, ended.signal);
+  const outcomes = await Promise.all(games.map((play) => play())).finally(() => ended.abort());
+  const [observed, responses] = [await observing, await stop()];
+  const replyMs = outcomes.flatMap((outcome) => outcome.replyMs);
+  // The proxy counts requests over ten seconds. Until those have passed, the player could not open the next tables.
+  await delay(LATE_MS + 2 * VISIT_MS);
+  const after = await site.processes();
+  return {
+    wagersLost: outcomes.filter(({ isLost }) => isLost).length,
+    lateMoves: replyMs.filter((ms) => ms > LATE_MS).length,
+    moves: replyMs.length,
+    slowestMoveMs: Math.round(Math.max(...replyMs)),
+    processesEnded: Object.entries(before).filter(([name, pid]) => after[name] !== pid || residentMegabytes(pid ?? 0) === 0).length,
+    ...{ ...observed, responses },
+  };
+}
+
+type Measured = Awaited<ReturnType<typeof measure>>;
+
+function summaryOf(normal: Measured, runs: readonly Measured[]) {
+  const sum = (key: "wagersLost" | "lateMoves" | "moves" | "processesEnded"): number =>
+    runs.reduce((total, run) => total + run[key], 0);
+  const ratios = Object.entries(normal.megabytes).map(([name, usual]) => {
+    const peak = Math.max(...runs.map(({ megabytes }) => megabytes[name] ?? 0));
+    return [name, Number((peak / usual).toFixed(2))] as const;
+  });
+  return {
+    ...{ wagersLost: sum("wagersLost"), lateMoves: sum("lateMoves"), moves: sum("moves") },
+    slowestMoveMs: Math.max(...runs.map(({ slowestMoveMs }) => slowestMoveMs)),
+    ...{ processesEnded: sum("processesEnded"), memoryRatios: Object.fromEntries(ratios) },
+  };
+}
+
+async function run(site: PublicSite, chosen: readonly string[]): Promise<void> {
+  const shared = { ...site, address: SHARED_ADDRESS };
+  const scene = { site, honest: await signIn(siteClient(shared)), opponent: await signIn(bypassing(site)) };
+  const report = async (name: string, disturb: Disturbance): Promise<Measured> => {
+    const measured = await measure(scene, disturb);
+    console.log(`${name} (after ${Math.round(process.uptime())} s): ${JSON.stringify(measured)}`);
+    return measured;
+  };
+  const isChosen = (name: string): boolean => chosen.length === 0 || chosen.includes(name);
+  // A class plays first, so that normal memory use is that of a site which has had visitors.
+  const lesson = await holdLesson(shared, PUPILS, AbortSignal.timeout(LESSON_MS));
+  console.log(`players at one address (after ${Math.round(process.uptime())} s): ${JSON.stringify(lesson)}`);
+  const normal = await report("no attack", async () => async () => undefined);
+  const attacks: Record<string, Measured> = {};
+  for (const attack of (Object.keys(ATTACKS) as Orders["attack"][]).filter(isChosen)) {
+    for (const addresses of ADDRESS_COUNTS) {
+      const name = `${attack} from ${addresses}`;
+      attacks[name] = await report(name, attacking(scene, attack, addresses));
+    }
+  }
+  const summary = summaryOf(normal, Object.values(attacks));
+  console.log(summary);
+  if (chosen.length === 0) {
+    // Moves are necessarily late while the proxy is down, so this is reported apart from the attacks.
+    const { wagersLost, slowestMoveMs } = await report("outage", async () => {
+      const restarted = site.withoutProxy(() => delay(OUTAGE_MS));
+      return () => restarted.then(() => undefined);
+    });
+    record("attack", { ...summary, outage: { wagersLost, slowestMoveMs }, lesson, normal, attacks });
+    if (wagersLost > 0) process.exitCode = 1;
+  }
+  if (summary.wagersLost + summary.lateMoves + summary.processesEnded > 0) process.exitCode = 1;
+  for (const [name, ratio] of Object.entries(summary.memoryRatios)) {
+    if (ratio > MAX_MEMORY_RATIO) console.warn(`missed the aim for memory: ${name} used ${ratio} times its normal amount`);
+  }
+}
+
+async function main(): Promise<void> {
+  const { subjects } = readArguments({}, Object.keys(ATTACKS));
+  const stops: (() => Promise<void>)[] = [];
+  rmSync(FOLDER, { recursive: true, force: true });
+  mkdirSync(FOLDER, { recursive: true });
+  try {
+    await run(await startPublicSite(FOLDER, stops), subjects);
+  } finally {
+    for (const stop of stops.reverse()) await stop();
+  }
+}
+
+main().then(
+  () => process.exit(),
+  (error: unknown) => {
+    console.error(error);
+    process.exit(1);
+  },
+);
