@@ -203,8 +203,8 @@ files:
   # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
   # denylist: []
   # Maximum number of requests per second from one client. Every 100 kB transferred counts as one more request. Bursts
-  # can be 60 times as large. All clients at one IP address can send eight times as many requests.
-  # requestsPerSecond: 50
+  # can be 60 times as large. All clients at one IP address can send twice as many requests.
+  # requestsPerSecond: 200
   # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
   # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
   # Stores files in an S3-compatible bucket instead of on disk. Several sites can share the bucket. Keep it private,

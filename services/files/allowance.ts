@@ -9,8 +9,11 @@ import type { Clock } from "../../runtime/ports";
  * view loads 25 parcels of up to 4 MiB each when it opens.
  */
 const BURST_SECONDS = 60;
-/** The ceiling of an IP address, as a multiple of one client's rate limit. */
-const CLIENTS_PER_ADDRESS = 8;
+/**
+ * The ceiling of an IP address, as a multiple of one client's rate limit. The two are close, because downloads from the
+ * files origin carry no token, so a whole class counts as one client there.
+ */
+const CLIENTS_PER_ADDRESS = 2;
 /** The number of transferred bytes that count as one additional request against the rate limit. */
 const REQUEST_BYTES = 100_000;
 const MIB = 2 ** 20;

@@ -29,7 +29,7 @@ export const filesSettings = z.strictObject({
   denylist: z
     .array(z.string(DENIED).regex(new RegExp(`${CID.source}|^(0|-?[1-9]\\d*),(0|-?[1-9]\\d*)$|^[1-9]\\d*$`), DENIED))
     .default([]),
-  requestsPerSecond: z.int("expected a whole number").min(20).default(50),
+  requestsPerSecond: z.int("expected a whole number").min(20).default(200),
   seeding: z
     .strictObject({
       address: z.ipv4("expected the public IPv4 address of this machine"),

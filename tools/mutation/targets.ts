@@ -125,7 +125,7 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    sources: ["qsc/Lockbox.sol", "qsc/libraries/Permits.sol"],
+    sources: ["qsc/Lockbox.sol", "qsc/QCPExchange.sol", "qsc/libraries/Permits.sol"],
     contracts: { Lockbox: "qsc/Lockbox.sol" },
     tests: [
       "test/contracts/qsc/Lockbox.test.ts",

@@ -426,6 +426,7 @@ describe("RollupVault: deposits", () => {
       await expect(reopen()).to.be.revertedWithCustomError(games.registry, "GameIsRetired").withArgs(GAME);
       await games.registry.reinstate(GAME);
       const sent = reopen();
+      await expect(sent).to.changeEtherBalances([stranger, bank], [-price, 0]);
       await expect(sent).to.emit(bank, "GameReopened").withArgs(2, GAME, 1);
       await bankOf.entryOf(sent);
       await bankOf.post();
