@@ -80,6 +80,8 @@ async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
     entryPoints: [join(__dirname, "src/features/world/standalone.tsx")],
     ...{ bundle: true, minify: true, write: false, outdir: "unused", target: "es2022", format: "iife" },
+    // The bundle includes the code that starts the proof of work's worker, but the viewer solves without a worker.
+    logOverride: { "empty-import-meta": "silent" },
   });
   const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);
   const hash = createHash("sha256").update(script).digest("base64");

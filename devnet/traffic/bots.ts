@@ -146,13 +146,22 @@ export async function playBotMatch(origin: string): Promise<readonly string[]> {
  */
 export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: AbortSignal): Promise<void> {
   const server = serverAt(webApp.url);
-  const [network, idle] = [await networkOf(server), Array.from({ length: BOTS }, () => new Bot(server))];
-  for (const { address } of idle) webApp.markBot(address);
+  const all: string[] = [];
+  const newBot = (): Bot => {
+    const bot = new Bot(server);
+    all.push(bot.address);
+    webApp.markBot(bot.address);
+    return bot;
+  };
+  const [network, idle] = [await networkOf(server), Array.from({ length: BOTS }, newBot)];
   /** The table settings for which bots were already sent, each with the time until which no more are sent. */
   const taken = new Map<string, number>();
   const keepPlaying = async (bot: Bot, first: MatchmakingTicket): Promise<void> => {
     for (let ticket = first; ;) {
-      const { session } = (await bot.play(ticket, signal).catch(() => undefined)) ?? {};
+      const view = await bot.play(ticket, signal).catch(() => "failed" as const);
+      // An account gets only one gift, so a bot that may have run out of funds is replaced.
+      if (view === "failed") return void idle.push(newBot());
+      const session = view?.session;
       if (session === undefined) return void idle.push(bot);
       const owners = session.players.map(({ owner }) => owner);
       // Skip the rematch if only bots were playing.
@@ -160,7 +169,6 @@ export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: Ab
       ticket = rematchOf(first, tableName(session), owners);
     }
   };
-  const all = idle.map(({ address }) => address);
   for (; !signal.aborted; await pause(LOOK_MS, signal)) {
     for (const row of await ask<WaitingPlayers[]>(server, "/lobby").catch(() => [])) {
       const [key, missing] = [JSON.stringify(settingsOf(row)), row.seats - row.count];

@@ -74,6 +74,10 @@ export interface SocketLane {
   readonly maxConnections: number;
   /** Maximum number of connections of one client. The lane has no limit per IP address. */
   readonly perClient: number;
+  /** Number of unsent bytes after which a connection is closed. */
+  readonly maxBuffered: number;
+  /** Time without a message after which a connection is closed. It is checked whenever connections are pinged. */
+  readonly maxIdleMs: number;
 }
 
 export interface SocketSettings {
@@ -90,19 +94,23 @@ export interface SocketSettings {
 }
 
 /** The connections that share a set of limits. */
-interface Pool {
+interface Pool extends Pick<SocketLane, "maxBuffered" | "maxIdleMs"> {
   readonly upgrades: WebSocketServer;
   readonly open: FairCounter;
 }
 
-const poolOf = (maxPayload: number, total: number, capacity: ClientCapacity): Pool => ({
-  upgrades: new WebSocketServer({ noServer: true, maxPayload, autoPong: false }),
-  open: new FairCounter({ ...capacity, total }),
+const poolOf = (limits: Omit<SocketLane, "identify">, perAddress: number): Pool => ({
+  ...limits,
+  upgrades: new WebSocketServer({ noServer: true, maxPayload: limits.maxBytes, autoPong: false }),
+  open: new FairCounter({ perClient: limits.perClient, perAddress, total: limits.maxConnections }),
 });
 
 interface Connection {
   readonly socket: WebSocket;
   readonly client: Client;
+  readonly pool: Pool;
+  /** Number of pings since the last message. */
+  idlePings: number;
   alive: boolean;
   /** Messages that the handler has not finished processing. These are at most the messages from one network read. */
   readonly untaken: string[];
@@ -122,12 +130,18 @@ export class SocketServer {
 
   constructor(
     server: Server,
-    private readonly settings: SocketSettings,
+    settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
-    const { maxBytes, maxConnections = MAX_CONNECTIONS, capacity = CAPACITY, lane } = settings;
-    const common = poolOf(maxBytes, maxConnections, capacity);
-    const own = lane && poolOf(lane.maxBytes, lane.maxConnections, { perClient: lane.perClient, perAddress: Infinity });
+    const {
+      maxBytes,
+      maxConnections = MAX_CONNECTIONS,
+      maxBuffered = MAX_BUFFERED,
+      capacity = CAPACITY,
+      lane,
+    } = settings;
+    const limits = { maxBytes, maxConnections, maxBuffered, perClient: capacity.perClient, maxIdleMs: Infinity };
+    const [common, own] = [poolOf(limits, capacity.perAddress), lane && poolOf(lane, Infinity)];
     this.pools = own === undefined ? [common] : [common, own];
     onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) => {
       const member = lane?.identify(request, client);
@@ -139,9 +153,10 @@ export class SocketServer {
   /** Sends a text on those of the connections that are still open. */
   send(connections: readonly number[], text: string): void {
     for (const id of connections) {
-      const socket = this.connections.get(id)?.socket;
-      if (socket?.readyState !== WebSocket.OPEN) continue;
-      if (socket.bufferedAmount > (this.settings.maxBuffered ?? MAX_BUFFERED)) socket.terminate();
+      const connection = this.connections.get(id);
+      if (connection?.socket.readyState !== WebSocket.OPEN) continue;
+      const { socket, pool } = connection;
+      if (socket.bufferedAmount > pool.maxBuffered) socket.terminate();
       else socket.send(text);
     }
   }
@@ -164,13 +179,21 @@ export class SocketServer {
     for (const { upgrades } of this.pools) upgrades.close();
   }
 
-  private add(socket: WebSocket, client: Client, request: IncomingMessage, { open }: Pool): void {
+  private add(socket: WebSocket, client: Client, request: IncomingMessage, pool: Pool): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
-    const release = open.acquire(client, () => socket.terminate());
+    const release = pool.open.acquire(client, () => socket.terminate());
     if (release === undefined) return socket.close(TOO_MANY, "too many");
     const id = this.count++;
-    const connection: Connection = { socket, client, alive: true, untaken: [], taken: Promise.resolve() };
+    const connection: Connection = {
+      socket,
+      client,
+      pool,
+      idlePings: 0,
+      alive: true,
+      untaken: [],
+      taken: Promise.resolve(),
+    };
     this.connections.set(id, connection);
     this.handler.opened?.(id, client, request);
     socket.on("pong", () => (connection.alive = true));
@@ -186,6 +209,7 @@ export class SocketServer {
     socket.on("message", (data, isBinary) => {
       if (isBinary) return socket.close(1_003, "texts only");
       if (socket.readyState !== WebSocket.OPEN) return;
+      connection.idlePings = 0;
       if (connection.untaken.push(String(data)) === 1) connection.taken = this.pass(id, connection);
     });
   }
@@ -203,10 +227,11 @@ export class SocketServer {
     }
   }
 
-  /** Disconnects clients that did not answer the last ping, and pings the others. */
+  /** Disconnects clients that did not answer the last ping or are idle for too long, and pings the others. */
   private ping(): void {
     for (const connection of this.connections.values()) {
-      if (!connection.alive) connection.socket.terminate();
+      const isIdle = connection.idlePings++ * PING_MS >= connection.pool.maxIdleMs;
+      if (!connection.alive || isIdle) connection.socket.terminate();
       connection.alive = false;
       connection.socket.ping();
     }

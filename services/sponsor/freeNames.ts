@@ -35,9 +35,7 @@ export class FreeNames {
   private heldUntil = -Infinity;
   private readonly holder: ReadCache<string>;
 
-  constructor(
-    private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">,
-  ) {
+  constructor(private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">) {
     this.holder = new ReadCache(NOT_HELD_MS, deps.clock);
   }
 

@@ -230,7 +230,9 @@ export class Quests {
    */
   private async openFor(client: Requester, player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
     const chain = this.deps.account.forVisitor(client);
-    const found = await this.quests.get(`${player.quest}`, () => this.questOf(player.quest, signal, chain).catch(orRevert));
+    const found = await this.quests.get(`${player.quest}`, () =>
+      this.questOf(player.quest, signal, chain).catch(orRevert),
+    );
     const [terms, row] = [this.termsIfRunning(found), await this.rowOf(player)];
     // A player whose stored games do not complete the quest was checked when the first table was registered.
     if (terms === undefined || (row && lacking(terms, JSON.parse(row.games) as Counted[]) > 0)) return terms;
@@ -242,7 +244,11 @@ export class Quests {
     return quest.terms.until < this.deps.clock.now() / 1_000 ? undefined : quest.terms;
   }
 
-  private hasClaimed({ quest, owner }: Player, signal: AbortSignal, chain: Viewer = this.deps.account): Promise<boolean> {
+  private hasClaimed(
+    { quest, owner }: Player,
+    signal: AbortSignal,
+    chain: Viewer = this.deps.account,
+  ): Promise<boolean> {
     return chain.view(GAME_QUESTS, this.deps.config.quests, "hasClaimed", [quest, owner], signal);
   }
 

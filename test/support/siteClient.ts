@@ -24,7 +24,10 @@ export function siteClient({ origin, ca, address }: Route): Server {
     async fetcher(url, { method, headers, body, signal }) {
       const sent = request(url, { method, headers, signal, agent }).end(body);
       // An error after the response has begun also ends the response, and is reported there.
-      const [response] = (await once(sent.on("error", () => undefined), "response")) as [IncomingMessage];
+      const [response] = (await once(
+        sent.on("error", () => undefined),
+        "response",
+      )) as [IncomingMessage];
       const [status = 0, content] = [response.statusCode, await text(response)];
       return { ok: status >= 200 && status < 300, status, text: async () => content };
     },

@@ -101,7 +101,9 @@ async function measure({ site, honest, opponent }: Scene, disturb: Disturbance) 
     lateMoves: replyMs.filter((ms) => ms > LATE_MS).length,
     moves: replyMs.length,
     slowestMoveMs: Math.round(Math.max(...replyMs)),
-    processesEnded: Object.entries(before).filter(([name, pid]) => after[name] !== pid || residentMegabytes(pid ?? 0) === 0).length,
+    processesEnded: Object.entries(before).filter(
+      ([name, pid]) => after[name] !== pid || residentMegabytes(pid ?? 0) === 0,
+    ).length,
     ...{ ...observed, responses },
   };
 }
@@ -155,7 +157,8 @@ async function run(site: PublicSite, chosen: readonly string[]): Promise<void> {
   }
   if (summary.wagersLost + summary.lateMoves + summary.processesEnded > 0) process.exitCode = 1;
   for (const [name, ratio] of Object.entries(summary.memoryRatios)) {
-    if (ratio > MAX_MEMORY_RATIO) console.warn(`missed the aim for memory: ${name} used ${ratio} times its normal amount`);
+    if (ratio > MAX_MEMORY_RATIO)
+      console.warn(`missed the aim for memory: ${name} used ${ratio} times its normal amount`);
   }
 }
 

@@ -27,7 +27,7 @@ import { forcingAt, watch } from "../../sdk/site/watch";
 import { record } from "./record";
 
 /**
- * Plays many simultaneous tic-tac-toe games without wagers through a site's web server. It uses the web app's own code
+ * Plays many simultaneous tic-tac-toe games without wagers at a site. It uses the web app's own code
  * for matchmaking, push updates and moves. The players, the site, four relayers and two chains all run on this machine.
  * Every ten players share a separate loopback IP address, which Linux supports. An optional argument sets the number of
  * tables, in which case the results are not saved.
@@ -53,16 +53,19 @@ class Player {
   /** Called whenever the player's view of the table changes. */
   onView: (view: TableView) => void = () => undefined;
 
-  constructor(origin: string, agent: Agent, localAddress: string) {
+  constructor(site: Playground["site"], agent: Agent, localAddress: string) {
+    // Route requests as the reverse proxy does.
+    const { host } = new URL(site.sequencer);
+    const routed = (url: string): string => url.replace(/(?<=\/\/)[^/]+(?=\/rollup)/, host);
     const fetcher: Server["fetcher"] = (url, { body, ...init }) =>
       new Promise((done, fail) => {
         this.requests++;
-        const sent = request(url, { ...init, agent, localAddress }, (response) =>
+        const sent = request(routed(url), { ...init, agent, localAddress }, (response) =>
           done({ ok: response.statusCode === 200, status: response.statusCode ?? 0, text: () => text(response) }),
         );
         sent.on("error", fail).end(body);
       });
-    this.server = { origin, fetcher, connect: (url) => new WebSocket(url, { localAddress }) };
+    this.server = { origin: site.url, fetcher, connect: (url) => new WebSocket(routed(url), { localAddress }) };
   }
 
   async enter(network: ReadyNetwork): Promise<void> {
@@ -174,7 +177,7 @@ async function measure(local: Playground) {
   const pairs = Array.from({ length: TABLES }, (_, table) =>
     [0, 1].map((seat) => {
       const address = Math.floor((2 * table + seat) / PLAYERS_PER_IP);
-      return new Player(server.origin, agent, `127.1.${address >> 8}.${address & 255}`);
+      return new Player(local.site, agent, `127.1.${address >> 8}.${address & 255}`);
     }),
   );
   setMaxListeners(0, ended.signal);

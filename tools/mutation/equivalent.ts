@@ -4,7 +4,11 @@ import type { Equivalent } from "./target";
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   "crosschain/Inbox.sol": [
-    ["if (gasLimit < minGas) gasLimit = minGas;", "if (gasLimit <= minGas) gasLimit = minGas;", "assigns the value that it already has"],
+    [
+      "if (gasLimit < minGas) gasLimit = minGas;",
+      "if (gasLimit <= minGas) gasLimit = minGas;",
+      "assigns the value that it already has",
+    ],
     [
       "if (last > inSeq) lane.inSeq = last;",
       "if (last >= inSeq) lane.inSeq = last;",

@@ -136,6 +136,8 @@ export class Sequencer {
       closed: () => this.whyClosed(),
       drop: (candidate) => this.reject(candidate, rejected("BUSY")),
       onWaiting: () => this.notifier.notify(),
+      // The probe bypasses the mempool, so it does not notice when moves wait there.
+      onReserved: (result) => void this.stalls.watch(() => result),
     });
   }
 

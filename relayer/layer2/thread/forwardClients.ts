@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyInstance } from "fastify";
-import type { Client } from "../../../runtime/http/client";
+import { verifiedToken, type Client } from "../../../runtime/http/client";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer, type SocketLane } from "../../../runtime/http/socketServer";
 import type { Clock } from "../../../runtime/ports";
@@ -16,7 +16,11 @@ const [SEAT_PER_SECOND, SEAT_BURST] = [20, 40];
 /** What a request costs its seat if the thread answers `WRONG_SEAT`. This keeps the tokens of past games cheap. */
 const WRONG_SEAT_COST = 2 * SEAT_BURST;
 /** The maximum number of WebSockets in the seat lane, in total and for one seat. */
-const [MAX_SEAT_SOCKETS, SOCKETS_PER_SEAT] = [20_000, 4];
+const [MAX_SEAT_SOCKETS, SOCKETS_PER_SEAT] = [4_000, 4];
+/** The unsent bytes that one seat's WebSocket may hold, which is enough for many copies of a table. */
+const MAX_SEAT_BUFFERED = 32_768;
+/** A client repeats its subscription every five seconds, or every minute in a browser tab that is hidden. */
+const MAX_SEAT_IDLE_MS = 120_000;
 
 const SEAT_RATE_LIMITED: ForwardedResponse = {
   status: 429,
@@ -46,6 +50,8 @@ export function forwardClients(
   const received = async (connection: number, sender: Client, text: string): Promise<void> => {
     const send = (): Promise<void> => thread.ask("socketMessage", connection, sender, text);
     if (!isSeat(sender.id)) return queue.pass(sender, text.length, send);
+    const headers = { authorization: `Bearer ${sender.token}` };
+    if (verifiedToken(app.server, { headers }) === undefined) throw new Error("the seat token has expired");
     // The socket is not read in the meantime, so a flood waits on its own connection.
     if (!seatRate.allows(sender.id)) await delay((1_000 * SOCKETS_PER_SEAT) / SEAT_PER_SECOND);
     return send();
@@ -55,6 +61,8 @@ export function forwardClients(
     maxBytes: MAX_SEAT_BYTES,
     maxConnections: MAX_SEAT_SOCKETS,
     perClient: SOCKETS_PER_SEAT,
+    maxBuffered: MAX_SEAT_BUFFERED,
+    maxIdleMs: MAX_SEAT_IDLE_MS,
   };
   forwardRequests(app, ask);
   const closed = (connection: number): void => thread.link?.tell("socketClosed", connection);

@@ -29,6 +29,21 @@ describe("A hostile board at a table with stakes", () => {
   const frameOf = async (page: Page) =>
     (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
 
+  /** The distinct transactions that the pages have sent, over HTTP or over a seat's WebSocket. */
+  const submitted = new Set<string>();
+
+  function recordSubmissions(page: Page): void {
+    const record = (json: string): void => {
+      const { submit, transactions = submit } = JSON.parse(json) as Record<string, string[] | undefined>;
+      for (const transaction of transactions ?? []) submitted.add(transaction);
+    };
+    const isAt = (url: string, path: string): boolean => new URL(url).pathname === path;
+    page.on("request", (sent) => isAt(sent.url(), "/rollup/transactions") && record(sent.postData() ?? "{}"));
+    page.on("websocket", (socket) => {
+      if (isAt(socket.url(), "/rollup/ws")) socket.on("framesent", ({ payload }) => record(String(payload)));
+    });
+  }
+
   before(async () => {
     server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
     await Promise.all([once(server.listen(0, "127.0.0.1"), "listening"), once(stun.bind(0, "127.0.0.1"), "listening")]);
@@ -51,11 +66,9 @@ describe("A hostile board at a table with stakes", () => {
     writeFileSync(join(folder, "game.json"), JSON.stringify({ ...game, tables: [{ seats: 2, moves: 9 }] }));
     release = () => withStudio({ site, key, say: () => undefined }, (studio) => publish(studio, folder));
     browser = await startBrowser();
-    [first, second] = await meet(
-      (await newPerson(browser, site)).page,
-      (await newPerson(browser, site)).page,
-      `${await release()}`,
-    );
+    const pages = [(await newPerson(browser, site)).page, (await newPerson(browser, site)).page] as const;
+    pages.forEach(recordSubmissions);
+    [first, second] = await meet(...pages, `${await release()}`);
     await turn(first);
   });
 
@@ -76,9 +89,7 @@ describe("A hostile board at a table with stakes", () => {
   });
 
   it("has nothing signed but a legal move of its own seat [WEBAPP-11]", async () => {
-    const posts: string[] = [];
-    for (const page of [first, second])
-      page.on("request", (request) => request.url().endsWith("/transactions") && posts.push(request.url()));
+    submitted.clear();
     const ask = async (page: Page, request: object) =>
       (await frameOf(page)).evaluate(`ask(${JSON.stringify(request)})`);
     expect(await ask(first, { type: "transfer", to: 1 })).to.equal("MALFORMED");
@@ -88,7 +99,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(await ask(second, { type: "play", move: "0x04", seat: 0 })).to.equal("ILLEGAL");
     await ask(first, { type: "play", move: "0x04" });
     await turn(second);
-    expect(posts).to.have.lengthOf(1);
+    expect(submitted.size).to.equal(1);
   });
 
   it("stays the board of its running table when the manifest changes [WEBAPP-11]", async () => {

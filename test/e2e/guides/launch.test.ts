@@ -8,9 +8,11 @@ import { parse, stringify } from "yaml";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { selfSignedCertificate } from "../../../devnet/site/haproxy";
 import { until } from "../../../devnet/site/passTime";
+import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../../relayer/layer2/probe/outageMonitor";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import type { SiteReport } from "../../../services/supervisor/supervise";
 import { Terminal } from "../../support/processes/terminal";
+import { holdLesson } from "../../support/scenes/classroom";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { expectAccessible } from "../browser/audit";
@@ -37,6 +39,12 @@ async function freePorts(from: number): Promise<number> {
     const wanted = Array.from({ length: SITE_PORTS }, (_, offset) => first + offset);
     if (`${await Promise.all(wanted.map((port) => freePort(port)))}` === `${wanted}`) return first;
   }
+}
+
+/** Lowers the difficulty of the proof of work, which would cost thirty players a minute of CPU time. */
+function withEasyChallenges(siteFile: string): string {
+  const file = parse(siteFile) as { readonly web: object };
+  return stringify({ ...file, web: { ...file.web, tokenDifficulty: 100 } });
 }
 
 describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal's chain", function () {
@@ -68,6 +76,12 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     until("the site", async () => (await report(port))?.ready === true, START_MS).catch(async () => {
       const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
       throw new Error(`${(await report(port))?.reasons.join("; ")}\n${logs.join("\n")}`);
+    });
+  /** Resolves when the sequencer's probe gets through the proxy. */
+  const reachable = (): Promise<void> =>
+    until("the probe", async () => {
+      const response = await fetch(`http://127.0.0.1:${first + 2}${TIMEOUT_STATUS_PATH}`);
+      return ((await response.json()) as TimeoutStatus).outage === undefined;
     });
   const metrics = async (port: number) => (await fetch(`http://127.0.0.1:${port + 1}/metrics`)).text();
   const edit = (file: string, change: (text: string) => string): void =>
@@ -145,7 +159,8 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     });
     for (const line of commands) {
       const command = line + (ASKS.test(line) ? " --yes" : line.includes("site -- init") ? ` --port ${first}` : "");
-      if (line.includes("site -- status")) await ready(first);
+      if (line.includes("site -- status")) await ready(first).then(reachable);
+      if (line.includes("site -- run")) edit("site.yaml", withEasyChallenges);
       if (line.includes("site -- proxy")) edit("site.yaml", (text) => stringify({ ...(parse(text) as object), proxy }));
       const all = line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }];
       if (STAYS.test(line)) for (const more of all) terminals.set(`${line} ${more.OP}`, terminal(command, more));
@@ -179,6 +194,13 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     console.log(`      from "Withdraw" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
     await expectAccessible(ada);
     expect(await provider.getBalance(receiver)).to.equal(promised);
+  });
+
+  it("let thirty players at one IP address sign up, chat and play with the default limits [WEB-6]", async () => {
+    const ca = readFileSync(`${variables.NODE_EXTRA_CA_CERTS}`, "utf8");
+    const school = { origin: `https://${variables.DOMAIN}`, ca, address: "127.0.0.1" };
+    const lesson = await holdLesson(school, 30, AbortSignal.timeout(START_MS));
+    expect(lesson).to.deep.equal({ signedUp: 30, chatted: 30, played: 30 });
   });
 
   it("lose neither a game nor a cash-out if one of two sites on one PostgreSQL is killed", async () => {

@@ -56,7 +56,13 @@ describe("Requests to claim a withdrawal", () => {
       view: async () => (rpc.spend(caller), seen.reads++, [ZeroAddress, isClaimed]),
     });
     const exits = new Exits({
-      ...{ db, clock, config, budget: new Budget(db, config, clock), account: { costOf: async () => GWEI, forVisitor } },
+      ...{
+        db,
+        clock,
+        config,
+        budget: new Budget(db, config, clock),
+        account: { costOf: async () => GWEI, forVisitor },
+      },
       runner: { between: async (read: (node: object) => unknown) => read(node) },
     } as unknown as SponsorDeps);
     const claim = (leaf: number) =>

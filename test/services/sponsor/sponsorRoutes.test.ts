@@ -51,5 +51,4 @@ describe("The sponsor's limits", () => {
     expect(await Promise.all(flood)).to.include(429);
     expect([await post("forces", { signed: "0x00" }), await post("claims", { leaf: 1 })]).to.deep.equal([200, 200]);
   });
-
 });

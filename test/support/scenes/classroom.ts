@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { Signature, Wallet } from "ethers";
 import { generateSecretKey } from "nostr-tools/pure";
 import { until } from "../../../devnet/site/passTime";
@@ -26,6 +27,18 @@ export interface Lesson {
   readonly played: number;
 }
 
+/** Returns a listener for a table's views that plays the given moves in order, each as soon as it is due. */
+export function playInOrder(movesOf: (seat: number) => readonly string[]): (view: TableView, table: Table) => void {
+  // A seat's nonce continues from that of its key.
+  let first: number | undefined;
+  return ({ seat, due, position, isSending }, table) => {
+    if (seat === undefined || position?.nonce === undefined) return;
+    const { nonce } = position;
+    const move = movesOf(seat)[nonce - (first ??= nonce)];
+    if (move !== undefined && due.includes(seat) && !isSending) void table.play({ move, nonce });
+  };
+}
+
 type Pupil = Awaited<ReturnType<typeof signUp>>;
 
 /**
@@ -33,6 +46,7 @@ type Pupil = Awaited<ReturnType<typeof signUp>>;
  * meet in the lobby, and play a free game to its end. Rejects with the first error that any of them gets.
  */
 export async function holdLesson(route: Route, size: number, signal: AbortSignal): Promise<Lesson> {
+  setMaxListeners(0, signal);
   const pupils = await Promise.all(Array.from({ length: size }, () => signUp(siteClient(route))));
   try {
     await Promise.all(pupils.map(openChat));
@@ -46,9 +60,19 @@ export async function holdLesson(route: Route, size: number, signal: AbortSignal
 }
 
 async function signUp(server: Server) {
-  const [wallet, store, network] = [Wallet.createRandom(), memoryKeyStore(), await ask<ReadyNetwork>(server, "/network")];
+  const [wallet, store, network] = [
+    Wallet.createRandom(),
+    memoryKeyStore(),
+    await ask<ReadyNetwork>(server, "/network"),
+  ];
   const account = wallet.address.toLowerCase();
-  const player = await enter(server, network, keyOwner(account, async () => wallet.privateKey), store, 0n);
+  const player = await enter(
+    server,
+    network,
+    keyOwner(account, async () => wallet.privateKey),
+    store,
+    0n,
+  );
   const { chainId, rollup } = network;
   const identity = { chainId, rollup, account, secret: generateSecretKey() };
   const chat = new Chat({ ...identity, origin: server.origin, server, onChange: () => undefined });
@@ -78,14 +102,10 @@ async function play({ server, network, player, store }: Pupil, signal: AbortSign
   const session = ticket && (await findTable({ server, player, ticket, signal }));
   if (session === undefined) return undefined;
   const paid = new AbortController();
-  const onView = ({ seat = 0, due, session: shown, isSending, isPaid }: TableView): void => {
-    const nonce = Number(shown?.players[seat]?.nonce);
-    const move = CELLS[seat]?.[nonce];
-    if (isPaid) paid.abort();
-    else if (move !== undefined && due.includes(seat) && !isSending) void table.play({ move, nonce });
-  };
+  const moves = playInOrder((seat) => CELLS[seat] ?? []);
+  const onView = (view: TableView): void => (view.isPaid ? paid.abort() : moves(view, table));
   const forcing = forcingAt(server, network, session);
-  const table = new Table({ api: player.api, player, session, rules, store, forcing, onView });
+  const table: Table = new Table({ api: player.api, player, session, rules, store, forcing, onView });
   await watch(server, table, session, AbortSignal.any([signal, paid.signal]));
   return table.view;
 }

@@ -20,7 +20,9 @@ export const signTextAs = async (who: number, text: string): Promise<string> =>
 
 /** A sequencer behind the main thread's server, as in production, but with both halves in the test's thread. */
 export class SeatScene {
-  readonly tokens = new Tokens("a".repeat(64));
+  /** Milliseconds by which the clock that tokens expire by is ahead. */
+  tokensAheadMs = 0;
+  readonly tokens = new Tokens("a".repeat(64), { now: () => Date.now() + this.tokensAheadMs });
   origin = "";
   session!: ShownSession;
   /** The L2 thread reads no round of public messages before this resolves. */

@@ -32,7 +32,8 @@ export interface Orders {
 /** Counts of what the attacker got back, by HTTP status or error code. */
 export type Responses = Record<string, number>;
 
-const times = (count: number, each: (n: number) => unknown): void => void Array.from({ length: count }, (_, n) => each(n));
+const times = (count: number, each: (n: number) => unknown): void =>
+  void Array.from({ length: count }, (_, n) => each(n));
 const nested = (lists: number): string => `[${Array(lists).fill("[".repeat(2_900) + "]".repeat(2_900))}]`;
 const UPGRADE = {
   connection: "upgrade",
@@ -115,7 +116,8 @@ class Attacker {
 }
 
 /** Runs `each` for `count` connections, opening about 500 of them per second. */
-const gradually = (count: number, each: (n: number) => unknown): void => times(count, (n) => setTimeout(each, 2 * n, n));
+const gradually = (count: number, each: (n: number) => unknown): void =>
+  times(count, (n) => setTimeout(each, 2 * n, n));
 
 /** Authenticates to the Nostr relay with a new key, and then repeats a query that matches no index entry. */
 function scanRelay(message: string, socket: WebSocket): void {

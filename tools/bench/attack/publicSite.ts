@@ -42,7 +42,10 @@ export async function startPublicSite(folder: string, stops: (() => Promise<void
     /** Returns the process IDs of the proxy and of the site's services. */
     async processes(): Promise<Readonly<Record<string, number | undefined>>> {
       const { services } = (await (await fetch(`${urlOf(config.monitor)}/ready`)).json()) as SiteReport;
-      return { proxy: proxy.pid, ...Object.fromEntries(Object.entries(services).map(([name, { pid }]) => [name, pid])) };
+      return {
+        proxy: proxy.pid,
+        ...Object.fromEntries(Object.entries(services).map(([name, { pid }]) => [name, pid])),
+      };
     },
     /** Stops the proxy, and starts it again when `meanwhile` has finished. */
     async withoutProxy(meanwhile: () => Promise<void>): Promise<void> {

@@ -11,6 +11,7 @@ import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/playerAccount
 import { ask, type Server } from "../../../sdk/site/server";
 import { Table, type TableView } from "../../../sdk/site/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
+import { playInOrder } from "../../../test/support/scenes/classroom";
 
 /** The wager, in wei. It is small, so that one gift covers all games. */
 const WAGER = 10n ** 13n;
@@ -35,7 +36,13 @@ export interface GameOutcome {
 export async function signIn(server: Server) {
   const [{ address, privateKey }, store] = [Wallet.createRandom(), memoryKeyStore()];
   const network = await ask<ReadyNetwork>(server, "/network");
-  const player = await enter(server, network, keyOwner(address, async () => privateKey), store, BigInt(network.stake));
+  const player = await enter(
+    server,
+    network,
+    keyOwner(address, async () => privateKey),
+    store,
+    BigInt(network.stake),
+  );
   const { code, callGas } = await ask<GameWithRules>(server, "/games/tic-tac-toe");
   return { server, network, player, store, rules: await rulesOfCode(code, callGas) };
 }
@@ -46,23 +53,24 @@ export async function sitDown(opponent: Player, honest: Player): Promise<() => P
   const ended = new AbortController();
   const signal = AbortSignal.any([ended.signal, AbortSignal.timeout(GAME_MS)]);
   const theirs = follow(opponent, session, signal, () => undefined);
-  follow(honest, session, signal, ({ due, session: shown, isSending }, table) => {
-    const nonce = Number(shown?.players[HONEST_SEAT]?.nonce);
-    const move = CELLS.honest[nonce];
-    if (move !== undefined && due.includes(HONEST_SEAT) && !isSending) void table.play({ move, nonce });
-  });
+  follow(
+    honest,
+    session,
+    signal,
+    playInOrder(() => CELLS.honest),
+  );
   await delay(SIT_MS);
   const isOver = (): boolean => theirs.view.phase === "over" || theirs.view.phase === "gone";
-  const replies = (): number => Number(theirs.view.session?.players[HONEST_SEAT]?.nonce);
+  const honestNonce = (): bigint | undefined => theirs.view.session?.players[HONEST_SEAT]?.nonce;
   return async () => {
     const replyMs: number[] = [];
-    for (const [turn, move] of CELLS.opponent.entries()) {
+    for (const move of CELLS.opponent) {
       await delay(THINK_MS);
       if (isOver()) break;
-      const began = performance.now();
+      const [began, before] = [performance.now(), honestNonce()];
       const rejection = await theirs.play({ move });
       if (rejection !== undefined) throw new Error(`the opponent could not move: ${rejection}`);
-      await until("the honest player's move", async () => isOver() || replies() > turn, GAME_MS);
+      await until("the honest player's move", async () => isOver() || honestNonce() !== before, GAME_MS);
       replyMs.push(performance.now() - began);
     }
     await until("the payout", async () => theirs.view.isPaid || theirs.view.phase === "gone", GAME_MS);

@@ -79,7 +79,12 @@ export class Layer2Socket implements SocketHandler {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.
-    void this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
+    const responded = this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
+    const { state } = this.deps.sequencer;
+    if (!isSeat(source.id) || state === undefined || mayRead(state, source.id)) return;
+    // Close the connection, so that the tokens of past games cannot occupy the seat lane.
+    await responded;
+    throw outsideSeat();
   }
 
   closed(id: number): void {

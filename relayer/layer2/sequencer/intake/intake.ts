@@ -83,6 +83,8 @@ export interface IntakeDeps extends DiagnosisDeps {
   /** Rejects a transaction that was dropped from the full mempool. */
   readonly drop: (candidate: Candidate) => void;
   readonly onWaiting: () => void;
+  /** Called with the pending result of each reserved move. */
+  readonly onReserved?: (result: Promise<SubmissionResult>) => void;
 }
 
 /**
@@ -183,7 +185,8 @@ export class Intake {
     return transactions.map(async (bytes) => {
       const read = this.read(bytes);
       if (read instanceof Uint8Array) return malformed(read);
-      if (this.deps.closed()) return { hash: read.hash, rejected: rejected("BUSY") };
+      const why = this.deps.closed();
+      if (why !== undefined) return { hash: read.hash, rejected: why };
       return this.admit({ ...read, source, guess: undefined });
     });
   }
@@ -326,6 +329,7 @@ export class Intake {
       this.underway.set(hashKey(hash), result);
     }
     this.enqueue(candidate);
+    if (candidate.isReserved) this.deps.onReserved?.(result);
     return result;
   }
 

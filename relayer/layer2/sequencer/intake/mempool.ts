@@ -21,6 +21,12 @@ export interface MempoolLimits {
  * transactions can run too.
  */
 const QUANTUM = 4;
+/**
+ * While other items wait, the seat lane may use this many cost units for each of theirs, after a head start of
+ * `SEATED_HEAD_START` units. Seats at free tables cost nothing, so they must not be able to starve everyone else.
+ */
+const SEATED_WEIGHT = 3;
+const SEATED_HEAD_START = 100;
 
 interface Line<W> {
   readonly key: string;
@@ -86,7 +92,7 @@ class RoundRobin<W extends Waiting> {
  *
  * Transactions wait in separate queues that are served in turn, so a flood from one sender does not block the others.
  * Queues paid for by a stake or sponsor get at least half of the execution time. When the mempool is full, the last
- * item of the longest queue is dropped. Queues of the seat lane are served before all others.
+ * item of the longest queue is dropped. Queues of the seat lane are served first, for up to three quarters of the time.
  */
 export class Mempool<W extends Waiting> {
   private readonly seated = new RoundRobin<W>();
@@ -96,6 +102,8 @@ export class Mempool<W extends Waiting> {
    * How many more cost units the favoured class has used than the other class, counted while both have waiting items.
    */
   private lead = 0;
+  /** The seat lane's cost units beyond its share, counted while it and another class have waiting items. */
+  private seatedLead = 0;
   private count = 0;
   private size = 0;
   private used = 0;
@@ -127,10 +135,12 @@ export class Mempool<W extends Waiting> {
 
   /** Takes the next item in turn order; undefined if nothing waits. */
   next(): W | undefined {
-    const { favoured, others } = this;
+    const { seated, favoured, others } = this;
+    if (seated.lines.size === 0 || favoured.lines.size + others.lines.size === 0) this.seatedLead = 0;
     if (favoured.lines.size === 0 || others.lines.size === 0) this.lead = 0;
     const isFavoured = others.lines.size === 0 || this.lead <= 0;
-    const item = this.seated.next() ?? (isFavoured ? favoured.next() : undefined) ?? others.next();
+    const first = this.seatedLead <= SEATED_HEAD_START ? seated.next() : undefined;
+    const item = first ?? (isFavoured ? favoured.next() : undefined) ?? others.next();
     if (item === undefined) return undefined;
     this.count -= 1;
     this.size -= item.bytesHeld;
@@ -150,6 +160,7 @@ export class Mempool<W extends Waiting> {
 
   private note({ isSeated, favoured }: W, units: number): void {
     if (isSeated !== true) this.lead += favoured ? units : -units;
+    this.seatedLead += isSeated === true ? units : -SEATED_WEIGHT * units;
     this.used += units;
   }
 

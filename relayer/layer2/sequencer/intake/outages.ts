@@ -3,7 +3,7 @@ import type { Clock } from "../../../../runtime/ports";
 /** The reasons for which a player's move may be unable to arrive, each with a description for the operator. */
 export const OUTAGES = {
   recovering: "the sequencer is starting or recovering its state",
-  stalled: "the write-ahead log or the layer 2 thread is stalled",
+  stalled: "the write-ahead log or the layer 2 thread is stalled or overloaded",
   layer1: "the sequencer cannot read layer 1",
   full: "the sequencer has no room for moves until more batches are posted",
   unreachable: "the sequencer cannot be reached at its public origin",

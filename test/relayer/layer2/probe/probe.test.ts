@@ -1,6 +1,6 @@
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
-import fastify, { type FastifyInstance } from "fastify";
+import fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
 import { OutageMonitor } from "../../../../relayer/layer2/probe/outageMonitor";
 import { newProbeKey, ping, pingRoute } from "../../../../relayer/layer2/probe/ping";
 import type { Outage } from "../../../../relayer/layer2/sequencer/intake/outages";
@@ -18,6 +18,7 @@ describe("the sequencer's probe", () => {
 
   /** Starts the server on IPv4 only, and returns a function that resolves to true if a probe succeeds. */
   async function serve(): Promise<() => Promise<boolean>> {
+    app.get("/health", async () => ({}));
     await app.listen({ host: "127.0.0.1", port: 0 });
     const origin = `http://localhost:${(app.server.address() as AddressInfo).port}`;
     return () =>
@@ -27,7 +28,7 @@ describe("the sequencer's probe", () => {
       );
   }
 
-  it("uses a new connection and a seat token each time, and fails once nothing listens", async () => {
+  it("uses a new connection each time, and fails once nothing listens", async () => {
     const [subjects, sockets] = [[] as unknown[], new Set<unknown>()];
     app.addHook("onRequest", async ({ headers, socket }) => {
       subjects.push(tokens.subjectOf(headers.authorization?.replace("Bearer ", "") ?? ""));
@@ -36,18 +37,30 @@ describe("the sequencer's probe", () => {
     pingRoute(app, key);
     const succeeds = await serve();
     expect([await succeeds(), await succeeds(), sockets.size]).to.deep.equal([true, true, 2]);
-    expect(subjects).to.deep.equal(["seat:probe", "seat:probe"]);
+    expect(subjects).to.deep.equal(["seat:probe", undefined, undefined, "seat:probe", undefined, undefined]);
     await app.close();
     expect(await succeeds()).to.equal(false);
   });
 
   it("fails on a cached response", async () => {
     let cached: unknown;
-    app.addHook("onSend", async (_request, _reply, payload) => (cached ??= payload));
+    app.addHook("onSend", async ({ headers }, _reply, body) => (headers.authorization ? (cached ??= body) : body));
     pingRoute(app, key);
     const succeeds = await serve();
     expect([await succeeds(), await succeeds()]).to.deep.equal([true, false]);
   });
+
+  for (const [name, isBlocked] of Object.entries<(request: FastifyRequest) => boolean>({
+    "the seat lane": ({ headers }) => headers.authorization !== undefined,
+    "the sequencer's public queue": ({ headers, url }) => headers.authorization === undefined && url !== "/health",
+    "the web server": ({ url }) => url === "/health",
+  })) {
+    it(`fails if only ${name} is blocked [SEQ-8]`, async () => {
+      app.addHook("onRequest", async (request, reply) => (isBlocked(request) ? reply.status(503).send() : undefined));
+      pingRoute(app, key);
+      expect(await (await serve())()).to.equal(false);
+    });
+  }
 
   for (const [name, route] of Object.entries<() => unknown>({
     "another sequencer's response": () => pingRoute(app, newProbeKey()),

@@ -92,8 +92,8 @@ export class World {
   /**
    * Starts a visit at the parcel `start`.
    * @param origins Origins of the file servers, in the order in which they are tried.
+   * @param server The site's connection, whose client token the chat uses. The standalone viewer has none.
    */
-  /** @param server The site's connection, whose client token the chat uses. The standalone viewer has none. */
   constructor(
     origins: readonly string[],
     start: Cell,

@@ -108,6 +108,22 @@ describe("The seat lane", () => {
   );
 
   it(
+    "closes a WebSocket whose token has no seat or has expired [SEAT-2]",
+    withSeats(async (seats) => {
+      const { index, opening } = seats.session;
+      const past = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);
+      const expiring = seats.tokens.issue(seatSubject(index, opening, getBytes(walletOf(0).address)), 60);
+      const [seatless, expired] = [await connect(seats, past), await connect(seats, expiring)];
+      for (const { socket } of [seatless, expired]) {
+        socket.send(JSON.stringify({ id: 0, subscribe: { sessions: [index] } }));
+        await once(socket, "close");
+        seats.tokensAheadMs = 60_000;
+      }
+      expect([seatless.received[0]?.error, expired.received]).to.deep.equal(["WRONG_SEAT", []]);
+    }),
+  );
+
+  it(
     "lets the probe call only its own route",
     withSeats(async (seats) => {
       const probe = seats.tokens.issue("seat:probe", 60);

@@ -46,6 +46,13 @@ describe("mempool", () => {
     ]);
   });
 
+  it("leaves a quarter of the time to others, however expensive the seat lane's items are", () => {
+    const pool = new Mempool<Item>({ transactions: 1_000, bytes: 1_000_000 });
+    for (const each of [...many("seat", 50, { isSeated: true }), ...many("other", 900)]) pool.add(each);
+    const taken = take(pool, 303, ({ isSeated }) => (isSeated === true ? 299 : 0));
+    expect(taken.filter(({ isSeated }) => isSeated === true)).to.have.lengthOf(4);
+  });
+
   it("gives those who pay every other turn, however many do not", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 60; line++) pool.add(item(`free${line}`, `free${line}`));

@@ -82,7 +82,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
         </button>
       )}
       {/* Keep this above the error message, which can appear late and would shift it just as the user taps. */}
-      <AddFunds stake={BigInt(settings?.stake ?? 0)} />
+      <AddFunds stake={BigInt(settings?.stake ?? 0)} hasFailed={seeking.problem !== undefined} />
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{settings && clockText(settings)}</p>
       {!game.isListed && <p class="note">{t("This site has not reviewed this game, so wagers are disabled.")}</p>}
@@ -103,9 +103,11 @@ function labelOf(
     .join(" · ");
 }
 
-function AddFunds({ stake }: { readonly stake: bigint }) {
+/** Links to the wallet if the balance is too low. A test network offers a gift first, so it waits for a failure. */
+function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonly hasFailed: boolean }) {
   const nativeBalance = useStanding().value?.nativeBalance;
-  if (readyNetwork()?.isTestnet !== false || nativeBalance === undefined || nativeBalance >= stake) return null;
+  const mayGetGift = readyNetwork()?.isTestnet !== false && !hasFailed;
+  if (mayGetGift || nativeBalance === undefined || nativeBalance >= stake) return null;
   return (
     <a class="button primary" href="/wallet/add">
       {t("Add funds")}
