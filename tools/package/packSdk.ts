@@ -53,6 +53,8 @@ const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 const LINE_COMMENT = /^ *\/\/ .*\n/gm;
 /** Matches a list of imports or exports that spans several lines, an empty line, or a line's indentation. */
 const SHORTENABLE = /^(?:import|export) \{\n[^}]*\}|^\n|^(?: {2})+/gm;
+/** Matches a space next to punctuation that cannot merge with the token on the other side. */
+const OPTIONAL_SPACE = /(?<=[,;:=(){}&|]) | (?=[:(){}&|])|(?<=[\w\]"`]) (?=[-+*<>!?=[])|(?<=[-+*<>?\]]) (?=[\w["`])/g;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
 /** Matches consecutive private members of a declared class. The first is enough to keep the class's type nominal. */
@@ -125,7 +127,8 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     logLevel: "warning",
   });
   for (const path of Object.keys(metafile.outputs)) {
-    writeFileSync(path, compact(readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "")));
+    const code = readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "");
+    writeFileSync(path, withoutOptionalSpaces(path, compact(code)));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
@@ -148,6 +151,18 @@ function compact(code: string): string {
     if (match.endsWith("}")) return match.replace(/\s+/g, " ");
     return match === "\n" ? "" : "\t".repeat(match.length / 2);
   });
+}
+
+/** Removes the spaces next to punctuation between a module's tokens. Lines and indentation stay as they are. */
+function withoutOptionalSpaces(path: string, code: string): string {
+  const source = ts.createSourceFile(path, code, ts.ScriptTarget.Latest);
+  const starts = new Set<number>();
+  const visit = (node: ts.Node): void => {
+    starts.add(node.getStart(source));
+    if (!ts.isJSDoc(node)) node.getChildren(source).forEach(visit);
+  };
+  visit(source);
+  return code.replace(OPTIONAL_SPACE, (space, at: number) => (starts.has(at + 1) ? "" : space));
 }
 
 /** Returns the package name of an import path, such as `@scure/bip39` for `@scure/bip39/wordlists/english.js`. */
@@ -187,7 +202,7 @@ function declare(entries: readonly string[]): void {
       return `${before}${module}.js"`;
     });
     mkdirSync(resolve(path, ".."), { recursive: true });
-    writeFileSync(path, text.replace(INDENTATION, "").replace(PRIVATE_MEMBERS, "$1"));
+    writeFileSync(path, withoutOptionalSpaces(path, text.replace(INDENTATION, "").replace(PRIVATE_MEMBERS, "$1")));
   }
 }
 
