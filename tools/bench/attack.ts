@@ -24,6 +24,10 @@ const TABLES = 3;
 const PUPILS = 30;
 const LATE_MS = 10_000;
 const VISIT_MS = 2_000;
+/** The time that the players have to get their seat tokens before an attack begins. */
+const SIT_MS = 2_000;
+/** The proxy counts requests over ten seconds. Until those have passed, the player could not open the next tables. */
+const RECOVERY_MS = 11_000;
 const SAMPLE_MS = 500;
 const MAX_MEMORY_RATIO = 2;
 /** The length of the outage, which exceeds the 60 seconds that a player has for a move. */
@@ -87,14 +91,14 @@ async function observe(site: PublicSite, pids: Readonly<Record<string, number | 
 async function measure({ site, honest, opponent }: Scene, disturb: Disturbance) {
   const games = [];
   while (games.length < TABLES) games.push(await sitDown(opponent, honest));
+  await delay(SIT_MS);
   const [before, ended] = [await site.processes(), new AbortController()];
   const stop = await disturb();
   const observing = observe(site, before, ended.signal);
   const outcomes = await Promise.all(games.map((play) => play())).finally(() => ended.abort());
   const [observed, responses] = [await observing, await stop()];
   const replyMs = outcomes.flatMap((outcome) => outcome.replyMs);
-  // The proxy counts requests over ten seconds. Until those have passed, the player could not open the next tables.
-  await delay(LATE_MS + 2 * VISIT_MS);
+  await delay(RECOVERY_MS);
   const after = await site.processes();
   return {
     wagersLost: outcomes.filter(({ isLost }) => isLost).length,

@@ -1,4 +1,4 @@
-import { connect, type TLSSocket } from "node:tls";
+import { connect, createSecureContext, type TLSSocket } from "node:tls";
 import { Wallet, ZeroAddress, ZeroHash } from "ethers";
 import { finalizeEvent, generateSecretKey } from "nostr-tools/pure";
 import { WebSocket } from "ws";
@@ -15,6 +15,8 @@ import { Tokens } from "../../../runtime/http/tokens";
 export const SHARED_ADDRESS = "127.0.1.1";
 const MAX_ATTACK_MS = 300_000;
 const RECONNECT_MS = 250;
+/** All connections share one context, because creating it would take most of the attacker's CPU time. */
+const TLS = { secureContext: createSecureContext({ ca: [] }), rejectUnauthorized: false };
 
 export interface Orders {
   readonly attack: keyof typeof ATTACKS;
@@ -86,7 +88,7 @@ class Attacker {
   /** Keeps a WebSocket open, and passes each message to `respond`. */
   socket(path: string, respond: (message: string, socket: WebSocket) => void = () => undefined): void {
     const url = this.orders.origin.replace("http", "ws") + path;
-    const socket = new WebSocket(url, { localAddress: this.nextAddress(), family: 4, rejectUnauthorized: false });
+    const socket = new WebSocket(url, { localAddress: this.nextAddress(), family: 4, ...TLS });
     socket.on("open", () => this.count("101")).on("error", () => this.count("refused"));
     socket.on("message", (data) => respond(String(data), socket));
     socket.on("close", () => setTimeout(() => this.socket(path, respond), 20 * RECONNECT_MS));
@@ -94,9 +96,8 @@ class Attacker {
 
   private open(): TLSSocket {
     const [port, source] = [Number(new URL(this.orders.origin).port), { localAddress: this.nextAddress() }];
-    return connect({ host: "127.0.0.1", port, rejectUnauthorized: false, ...source }).on(
-      "error",
-      ({ code }: NodeJS.ErrnoException) => this.count(`${code}`),
+    return connect({ host: "127.0.0.1", port, ...TLS, ...source }).on("error", ({ code }: NodeJS.ErrnoException) =>
+      this.count(`${code}`),
     );
   }
 

@@ -20,8 +20,6 @@ const CELLS = { opponent: ["0x00", "0x01", "0x08"], honest: ["0x03", "0x04", "0x
 const HONEST_SEAT = 1;
 /** The opponent's pause before each move, which spreads a game over the attack. */
 const THINK_MS = 5_000;
-/** The time that a player has to take a seat and to get its token before an attack begins. */
-const SIT_MS = 2_000;
 const GAME_MS = 280_000;
 
 export type Player = Awaited<ReturnType<typeof signIn>>;
@@ -59,7 +57,6 @@ export async function sitDown(opponent: Player, honest: Player): Promise<() => P
     signal,
     playInOrder(() => CELLS.honest),
   );
-  await delay(SIT_MS);
   const isOver = (): boolean => theirs.view.phase === "over" || theirs.view.phase === "gone";
   const honestNonce = (): bigint | undefined => theirs.view.session?.players[HONEST_SEAT]?.nonce;
   return async () => {
