@@ -69,7 +69,7 @@ chains:
 # either the bridgeable token (QSC) itself or its lockbox.
 # tokens: []
 
-# The web server, which is the only service that should be public. By default, the monitoring server and the other
+# The web server, which runs behind the reverse proxy. By default, the monitoring server and the other
 # services listen on the eight ports that follow its port.
 web:
   host: 127.0.0.1
@@ -115,9 +115,9 @@ proxy:
   # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
   # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
   # PEM file with your own certificate chain and its private key. If it is set, lego is not used.
-  # e.g. certificate: keys/site.pem
+  # e.g. certificate: data/site/proxy/site.pem
   # Your own copy of ops/haproxy.cfg, for example with other limits.
-  # e.g. configFile: haproxy.cfg
+  # e.g. haproxyConfig: haproxy.cfg
 
 # The monitoring server, which serves /health, /ready and /metrics for all services.
 monitor:

@@ -1,9 +1,25 @@
-import { TOKENS_PATH, TOKEN_PARAMETER, type TokenChallenge } from "../../protocol/api/tokens";
+import { TOKENS_PATH, TOKEN_PARAMETER, type TokenChallenge, type TokenSolution } from "../../protocol/api/tokens";
 import { TIMEOUT_MS, request, type Fetch } from "../transport/fetch";
-import type { Server } from "./server";
 import { solveChallenge } from "./solveChallenge";
 
 // Every request and WebSocket to a site gets its client token from this module.
+
+/** The part of a `Server` that determines how HTTP requests are sent and how a client token is obtained. */
+export interface SiteClient {
+  /** The site's origin, without a path or trailing slash, such as `https://play.example`. */
+  readonly origin: string;
+  /** The function that sends HTTP requests, usually the global `fetch`. */
+  readonly fetcher: Fetch;
+  /** Keeps the client token across restarts, such as a `KeyStore`. By default, the token is held only in memory. */
+  readonly tokenStore?: {
+    get(name: string): Promise<string | undefined>;
+    put(name: string, value: string): Promise<void>;
+  };
+  /** Replaces the solver of the proof of work, for example with one that runs in a worker. */
+  readonly solve?: (challenge: TokenChallenge) => Promise<TokenSolution>;
+  /** Set to true to neither obtain nor send a client token. */
+  readonly isAnonymous?: boolean;
+}
 
 /** One client's token at one site, and the purchase of its next token while that is in progress. */
 interface Held {
@@ -19,16 +35,16 @@ const ATTEMPTS = 3;
 /** The tokens of each `fetcher`, by origin. All `Server` objects that have both in common are one client. */
 const clients = new WeakMap<Fetch, Record<string, Held>>();
 
-function heldBy({ fetcher, origin }: Server): Held {
+function heldBy({ fetcher, origin }: SiteClient): Held {
   const byOrigin = clients.get(fetcher) ?? {};
   clients.set(fetcher, byOrigin);
   return (byOrigin[origin] ??= {});
 }
 
 const hasToken = (url: string): boolean => new RegExp(`[?&]${TOKEN_PARAMETER}=`).test(url);
-const storedName = ({ origin }: Server): string => `client-token:${origin}`;
+const storedName = ({ origin }: SiteClient): string => `client-token:${origin}`;
 
-async function buy({ origin, fetcher, solve = solveChallenge }: Server): Promise<string> {
+async function buy({ origin, fetcher, solve = solveChallenge }: SiteClient): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     let response = await request(fetcher, `${origin}${TOKENS_PATH}/challenge`, "GET");
     if (response.status === 200) {
@@ -42,7 +58,7 @@ async function buy({ origin, fetcher, solve = solveChallenge }: Server): Promise
 }
 
 /** Replaces a token that the site has rejected. Concurrent and late callers all get the same new token. */
-async function renew(server: Server, rejected: string | undefined): Promise<string | undefined> {
+async function renew(server: SiteClient, rejected: string | undefined): Promise<string | undefined> {
   const held = heldBy(server);
   if (held.token === rejected) {
     await (held.purchase ??= buy(server)
@@ -64,7 +80,7 @@ async function renew(server: Server, rejected: string | undefined): Promise<stri
  * @param errorOf Returns the error code of a result, if it has one.
  */
 export async function withToken<Result>(
-  server: Server,
+  server: SiteClient,
   send: (headers: Record<string, string>, isRepeat: boolean) => Promise<Result>,
   errorOf: (result: Result) => string | undefined,
 ): Promise<Result> {
@@ -92,7 +108,7 @@ export async function withToken<Result>(
  * asks for one. A request that already has a token, such as a seat token, is sent unchanged.
  */
 export const fetcherOf =
-  (server: Server): Fetch =>
+  (server: SiteClient): Fetch =>
   async (url, init) => {
     const { origin, fetcher } = server;
     if (!url.startsWith(`${origin}/`) || "authorization" in init.headers || hasToken(url)) return fetcher(url, init);
@@ -111,12 +127,12 @@ export const fetcherOf =
  * opening a WebSocket that needs a token, because a script cannot see why a handshake failed. It never rejects, so that
  * a site without tokens keeps working.
  */
-export async function ensureToken(server: Server): Promise<void> {
+export async function ensureToken(server: SiteClient): Promise<void> {
   await request(fetcherOf(server), server.origin + TOKENS_PATH, "GET").catch(() => undefined);
 }
 
 /** Adds the client's token to the path of a WebSocket, unless the path already has a token. */
-export function pathWithToken(server: Server, path: string): string {
+export function pathWithToken(server: SiteClient, path: string): string {
   const { token } = heldBy(server);
   if (token === undefined || server.isAnonymous || hasToken(path)) return path;
   return `${path}${path.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${token}`;

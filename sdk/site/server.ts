@@ -1,8 +1,7 @@
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import type { TokenChallenge, TokenSolution } from "../../protocol/api/tokens";
 import type { SocketLike } from "../transport/webSocketTransport";
-import { request, type Fetch } from "../transport/fetch";
-import { fetcherOf, pathWithToken } from "./clientToken";
+import { request } from "../transport/fetch";
+import { fetcherOf, pathWithToken, type SiteClient } from "./clientToken";
 
 /**
  * Estimates the current chain time in Unix seconds, from this device's clock and the network's `secondsAhead` offset.
@@ -25,22 +24,9 @@ export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"
  * The SDK buys a client token with a proof of work when the site asks for one, and sends it to this origin only.
  * Objects with the same `origin` and `fetcher` share one token, and therefore one client's rate limits.
  */
-export interface Server {
-  /** The site's origin, without a path or trailing slash, such as `https://play.example`. */
-  readonly origin: string;
-  /** The function that sends HTTP requests, usually the global `fetch`. */
-  readonly fetcher: Fetch;
+export interface Server extends SiteClient {
   /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
   readonly connect?: (url: string) => SocketLike;
-  /** Keeps the client token across restarts, such as a `KeyStore`. By default, the token is held only in memory. */
-  readonly tokenStore?: {
-    get(name: string): Promise<string | undefined>;
-    put(name: string, value: string): Promise<void>;
-  };
-  /** Replaces the solver of the proof of work, for example with one that runs in a worker. */
-  readonly solve?: (challenge: TokenChallenge) => Promise<TokenSolution>;
-  /** Set to true to neither obtain nor send a client token. */
-  readonly isAnonymous?: boolean;
 }
 
 /** Opens a WebSocket to a site, with the client's token if it has one. See `ensureToken`. */

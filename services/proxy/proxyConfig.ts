@@ -25,7 +25,7 @@ export const proxySettings = z.strictObject({
       port: port.default(8_402),
     })
     .prefault({}),
-  configFile: z.string().min(1).optional(),
+  haproxyConfig: z.string().min(1).optional(),
 });
 
 /** How lego obtains a certificate. */

@@ -31,7 +31,7 @@ export function loadProxyConfig(path: string): ProxyConfig {
   const own = typeof sequencer === "string" ? undefined : addressOf(sequencer.host, sequencer.port ?? web.port + 2);
   return {
     haproxy: {
-      ...{ configFile: resolve(folder, proxy.configFile ?? HAPROXY_CONFIG), bind: `${host}:${port || 443}` },
+      ...{ configFile: resolve(folder, proxy.haproxyConfig ?? HAPROXY_CONFIG), bind: `${host}:${port || 443}` },
       ...{ origin, filesOrigin, web: first, standby, sequencer: proxy.sequencer ?? own },
       http: { bind: `${host}:${proxy.httpPort}`, acme: acme.listen },
     },

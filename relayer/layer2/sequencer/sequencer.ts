@@ -7,7 +7,7 @@ import { orAborted } from "../../../runtime/async/abort";
 import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
-import { SourceLimit } from "./intake/source";
+import { SourceLimit } from "./quotas/source";
 import { admitSeat } from "./intake/tablePolicy";
 import { Shares } from "./quotas/shares";
 import type { Priority } from "./batches/workBudget";

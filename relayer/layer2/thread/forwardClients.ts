@@ -6,7 +6,7 @@ import { SocketServer, type SocketLane } from "../../../runtime/http/socketServe
 import type { Clock } from "../../../runtime/ports";
 import { SOCKET } from "../sequencer/api/requestMessages";
 import { MAX_SEAT_BYTES, seatOf } from "../sequencer/api/seatLane";
-import { isSeat } from "../sequencer/intake/source";
+import { isSeat } from "../sequencer/quotas/source";
 import { forwardRequests, type ForwardedRequest, type ForwardedResponse } from "./forwardRequests";
 import type { Layer2Thread } from "./layer2Thread";
 import { PublicQueue } from "./publicQueue";

@@ -6,7 +6,7 @@ import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
 import { enableCors } from "../sequencer/api/cors";
 import { MAX_SEAT_BYTES, restrictSeats, senderOf } from "../sequencer/api/seatLane";
-import { isSeat } from "../sequencer/intake/source";
+import { isSeat } from "../sequencer/quotas/source";
 
 /** A request costs one unit, plus one unit for every `UNIT_BYTES` bytes in its body. */
 const UNIT_BYTES = 4_096;

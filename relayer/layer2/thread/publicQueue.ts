@@ -1,4 +1,4 @@
-import type { Source } from "../sequencer/intake/source";
+import type { Source } from "../sequencer/quotas/source";
 
 /** The size of a round. A message counts as `MESSAGE_BYTES` plus its own size, so a round has at most 16 messages. */
 const ROUND_BYTES = 131_072;

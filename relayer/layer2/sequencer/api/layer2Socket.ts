@@ -3,7 +3,7 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import type { Change } from "../execution/draft";
 import { addressKey } from "../execution/ownerIndex";
 import { hashKey, type BatchStatus } from "../execution/receipts";
-import { isSeat, type Source } from "../intake/source";
+import { isSeat, type Source } from "../quotas/source";
 import type { Sequencer, SequencerNotification } from "../sequencer";
 import { leafJson, type JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";

@@ -9,7 +9,7 @@ import { same } from "../../../../protocol/layer2/transition/authority";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { clientOf, verifiedToken, type Client } from "../../../../runtime/http/client";
 import { HttpError } from "../../../../runtime/http/httpError";
-import { isSeat } from "../intake/source";
+import { isSeat } from "../quotas/source";
 import { busyMessage, type PendingState } from "./apiJson";
 
 // These functions decide what a seat token is good for. See docs/specification/sequencer.md#seat-lane.

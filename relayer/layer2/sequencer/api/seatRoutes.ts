@@ -4,7 +4,7 @@ import { SEATS_PATH, SEAT_REQUEST_SECONDS, SEAT_TOKEN_SECONDS, seatRequestText }
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Tokens } from "../../../../runtime/http/tokens";
 import type { Clock } from "../../../../runtime/ports";
-import { isSeat } from "../intake/source";
+import { isSeat } from "../quotas/source";
 import type { Sequencer } from "../sequencer";
 import { seatRequest } from "./requestMessages";
 import { MAX_SEAT_BYTES, seatSubject, seatsOf, senderOf } from "./seatLane";

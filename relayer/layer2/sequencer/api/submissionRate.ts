@@ -1,6 +1,6 @@
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
-import { SourceLimit, type Source } from "../intake/source";
+import { SourceLimit, type Source } from "../quotas/source";
 
 /**
  * The number of message characters that count as one transaction for rate limiting. It is roughly the length of a

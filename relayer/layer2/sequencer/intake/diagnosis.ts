@@ -10,7 +10,7 @@ import type {
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "../rejections";
-import type { Source, SourceLimit } from "./source";
+import type { Source, SourceLimit } from "../quotas/source";
 
 /** How many nonces above and below the expected one are tried, to distinguish a wrong nonce from a forged signature. */
 const NONCES_TRIED = 8n;

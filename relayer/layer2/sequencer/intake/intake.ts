@@ -17,7 +17,7 @@ import type { Shares } from "../quotas/shares";
 import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
 import type { Mempool, Waiting } from "./mempool";
 import { rejected, type RejectedTransaction } from "../rejections";
-import { isSeat, type Source, type SourceLimit } from "./source";
+import { isSeat, type Source, type SourceLimit } from "../quotas/source";
 import { tableOf } from "./tablePolicy";
 
 /**

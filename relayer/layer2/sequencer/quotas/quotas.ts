@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../../../runtime/ports";
 import type { Priority } from "../batches/workBudget";
-import { isSeat } from "../intake/source";
+import { isSeat } from "./source";
 import { WHOLE_CLOCK } from "./costs";
 
 /** Quota settings. Quotas are measured in microseconds of the L1 batch rate limit. */

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { SourceLimit } from "../../../../../relayer/layer2/sequencer/intake/source";
+import { SourceLimit } from "../../../../../relayer/layer2/sequencer/quotas/source";
 
 describe("A limit by source", () => {
   it("follows the client up to its address's ceiling and a total, none of which a seat depends on [SEAT-2]", () => {
