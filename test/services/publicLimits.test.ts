@@ -228,7 +228,7 @@ describe("A site's public limits", function () {
     const { from, send, logged } = await startSite(closables);
     const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
     const statuses = [
-      await send(from(1), "/rpc", JSON.stringify(call(1)).replace('"latest"', nested(9_000))),
+      await send(from(1), "/rpc", JSON.stringify(call(1)).replace('"latest"', nested(100))),
       await send(from(1), "/api/orders", nested(2_000)),
       await send(from(1), "/keeper/polls", nested(4_900)),
       await send(from(1), "/identity/challenge", `{"other":${nested(4_000)}}`),

@@ -48,8 +48,7 @@ function Explorer({ children }: { readonly children: ComponentChildren }) {
   const [chains, tokens] = [useApi<IndexedChain[]>("/chains"), useApi<Supply[]>("/tokens")];
   return (
     <div class="explorer">
-      {/* A replay shows a board, which would be removed next to a text field. */}
-      {!url.startsWith("/explorer/sessions/") && <Search />}
+      <Search />
       <Tabs label={t("Explorer")} of={tabs()} />
       <Staleness of={chains.failure === undefined ? tokens : chains} />
       {chains.value && tokens.value && (

@@ -50,14 +50,21 @@ export function Search() {
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => (typed.value = text), ms);
   };
+  // A replay's board is removed while a text field is shown, so the field is hidden there until it is needed.
+  const openedAt = useSignal("");
+  const isFolded = url.startsWith("/explorer/sessions/") && openedAt.value !== location.href;
+  const open = (event: Event): void => {
+    event.preventDefault();
+    openedAt.value = location.href;
+    field.current?.removeAttribute("hidden");
+    field.current?.focus();
+    field.current?.select();
+  };
   useEffect(() => suggest(""), [url]);
   useLayoutEffect(() => {
     const focus = (event: KeyboardEvent): void => {
       const isTyping = document.activeElement?.matches("input, textarea, select");
-      if (event.key !== "/" || event.ctrlKey || event.metaKey || isTyping) return;
-      event.preventDefault();
-      field.current?.focus();
-      field.current?.select();
+      if (event.key === "/" && !event.ctrlKey && !event.metaKey && !isTyping) open(event);
     };
     addEventListener("keydown", focus);
     return () => removeEventListener("keydown", focus);
@@ -80,6 +87,7 @@ export function Search() {
       <input
         ref={field}
         type="search"
+        hidden={isFolded}
         required
         maxLength={100}
         autocomplete="off"
@@ -88,7 +96,7 @@ export function Search() {
         placeholder={t("Address, hash or name")}
         onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
       />
-      <button>{t("Search")}</button>
+      <button onClick={(event) => isFolded && open(event)}>{t("Search")}</button>
       {typed.value !== "" && <Suggestions text={typed.value} />}
     </form>
   );
