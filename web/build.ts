@@ -103,7 +103,7 @@ function writeSamples(packed: Awaited<ReturnType<typeof packSamples>>): void {
   mkdirSync(join(DRAFT, "files"));
   const samples = packed.map(({ path, cid, manifest, source, files }): Sample => {
     for (const [name, bytes] of files) writeFileSync(join(DRAFT, "files", name), bytes);
-    const gzipped = gzipSync(files.get(manifest.board.cid) as Uint8Array);
+    const gzipped = gzipSync(files.get(manifest.board.cid) as Uint8Array, { level: 9 });
     writeFileSync(join(DRAFT, "files", `${manifest.board.cid}.gz`), gzipped);
     return { path, cid, manifest, contract: source.contract as GameName };
   });
