@@ -36,6 +36,17 @@ export interface LocalSite {
   stop(): Promise<void>;
 }
 
+interface LocalSiteOptions extends Omit<LocalNetworkOptions, "apps"> {
+  readonly sitePort: number;
+  readonly shopkeeper: string;
+  readonly origin: string;
+  readonly filesOrigin: string;
+  readonly identity: object;
+  readonly apps?: readonly LocalApplication[];
+  /** Set to true to keep the limits of a public site, for a site that runs behind the real proxy. */
+  readonly hasDefaultLimits?: boolean;
+}
+
 /**
  * Writes `site/site.yaml` into the network's folder and starts the site. Resolves once the site has paid its sequencer
  * bond.
@@ -43,16 +54,7 @@ export interface LocalSite {
 export async function startLocalSite(
   chains: LocalChains,
   tokens: LocalTokens,
-  options: Omit<LocalNetworkOptions, "apps"> & {
-    readonly sitePort: number;
-    readonly shopkeeper: string;
-    readonly origin: string;
-    readonly filesOrigin: string;
-    readonly identity: object;
-    readonly apps?: readonly LocalApplication[];
-    /** Set to true to keep the limits of a public site, for a site that runs behind the real proxy. */
-    readonly hasDefaultLimits?: boolean;
-  },
+  options: LocalSiteOptions,
 ): Promise<LocalSite> {
   const { home, remote } = chains;
   const directory = join(options.directory, "site");

@@ -198,7 +198,6 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file.files, ...place(5, file.files), s3 },
     ...{ ...behindWeb, directory: join(directory, "files") },
   };
-  const [rpcUrl, ...others] = chains.map((chain) => [`${chain.chainId}`, visitorRpcOf(chain, file).urls[0] as string]);
   const nostr = {
     ...{ ...file.nostr, ...place(6, file.nostr), ...behindWeb, sequencer: sequencerUrl },
     ...{ chainId: Number(chains[0].chainId), visitorRpc },
@@ -214,12 +213,9 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const web = {
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: sequencer !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
-    ...{ origin: file.origin, filesOrigin: file.filesOrigin },
     fallback: { peers: files.peers, denylist: files.denylist },
-    ...{ ...file.web, rpcUrl: rpcUrl?.[1] as string, otherChains: Object.fromEntries(others) },
+    ...webOf(file, chains, folder),
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
-    appDirectory: file.web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, file.web.appDirectory),
-    airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
@@ -227,6 +223,17 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     visitorRpc,
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
+  };
+}
+
+/** Resolves the web server's settings that do not depend on the other services. */
+function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
+  const { web, origin, filesOrigin } = file;
+  const [home, ...others] = chains.map((chain) => [`${chain.chainId}`, visitorRpcOf(chain, file).urls[0] as string]);
+  return {
+    ...{ ...web, origin, filesOrigin, rpcUrl: home?.[1] as string, otherChains: Object.fromEntries(others) },
+    appDirectory: web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, web.appDirectory),
+    airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
 }
 

@@ -80,7 +80,7 @@ function requireWebApp(folder: string): void {
  * origin, in a process that holds no private keys.
  */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { appDirectory, sequencer, rpcUrl, sponsor, indexer, network, proxies } = config;
+  const { appDirectory, rpcUrl, network, proxies } = config;
   requireWebApp(appDirectory);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -146,6 +146,13 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
+  await addUpstreams(app, config, clock, log);
+  return app;
+}
+
+/** Adds the routes that are forwarded to the other services. */
+async function addUpstreams(app: FastifyInstance, config: WebConfig, clock: Clock, log: Log): Promise<void> {
+  const { sequencer, sponsor, indexer, proxies } = config;
   // A site with a seat lane routes /rollup past this process, which cannot carry the lane's WebSocket.
   app.post(SEATS_PATH, async () => {
     throw notFound("NO_SEAT_LANE", "This site has no seat lane. Play without a seat token.");
@@ -161,7 +168,6 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     addNostrTunnel(app, config.nostr, proxies);
     await forward(app, NOSTR_PATH, config.nostr, ownService);
   }
-  return app;
 }
 
 /**

@@ -218,8 +218,9 @@ describe("A site's public limits", function () {
       await isGreeted(headers, "/lobby", '{"type":"hello"}'),
       await isGreeted(headers, "/nostr"),
     ];
+    const results = await Promise.all(times(30, (n) => play(from(1, n), n)));
     // The class at the second address has no tokens yet.
-    const results = await Promise.all(times(60, (n) => play(n < 30 ? from(1, n) : from(2), n)));
+    results.push(...(await Promise.all(times(30, (n) => play(from(2), 30 + n)))));
     for (const socket of sockets) socket.terminate();
     expect([...new Set(results.flat())]).to.have.members([200, true]);
   });

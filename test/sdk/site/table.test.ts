@@ -378,8 +378,8 @@ describe("A seat at a table", () => {
       `keeps the result of a ${kind} table provisional until it is posted, and sends lost moves again [WEBAPP-14]`,
       withGame(async (game) => {
         await game.mark(0, 0, 4, 1, 8);
-        let posted: string | undefined;
-        const result = async () => posted ?? Promise.reject(new Error("not posted"));
+        const posted: string[] = [];
+        const result = async () => posted[0] ?? Promise.reject(new Error("not posted"));
         const table = await game.open({ result }, { agreed: { stake: `${STAKE}`, moveSeconds } });
         // The sequencer acknowledges the winning move and reports the payout, but has lost both after a restart.
         let isAcknowledged = false;
@@ -400,7 +400,7 @@ describe("A seat at a table", () => {
         await until(async () => (table.poll(), (await game.scene.api.finished(game.session)) !== undefined));
         await until(() => table.view.isPaid);
         expect(table.view.isProvisional).to.equal(true);
-        posted = ending.state;
+        posted.push(ending.state);
         table.compare();
         await until(() => !table.view.isProvisional);
         expect(table.view).to.include({ phase: "over", isPaid: true });

@@ -40,13 +40,22 @@ interface LiveTableProps {
   readonly playerAccount: PlayerAccount | undefined;
 }
 
+function resultOf(session: LiveTableProps["session"], shares: readonly number[]) {
+  const { opening, players, moveSeconds, stake, game } = session;
+  return {
+    ...{ table: tableName(session), sessionId: wordToHex(opening), seats: players.map(({ owner }) => owner) },
+    ...{ shares: [...shares], moveSeconds, stake: `${stake}` },
+    paid: paidOf(stake, game.rakeBps, shares.map(BigInt)).map(String),
+  };
+}
+
 /** Shows a live game table, from the first move until its result is posted on layer 1. */
 export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
   const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
   const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
   const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
-  const [owners, { stake, deadline, moveSeconds }] = [session.players.map(({ owner }) => owner), session];
+  const [owners, { stake, deadline }] = [session.players.map(({ owner }) => owner), session];
   const uncounted = useCounting(game, first, seat);
   hasRun.current ||= phase === "playing";
   useEffect(() => playerAccount && sound("begin"), []);
@@ -72,17 +81,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       )}
     </>
   );
-  const shares = position?.shares;
-  const result = shares && {
-    ...{
-      table: tableName(session),
-      sessionId: wordToHex(session.opening),
-      seats: owners,
-      shares: [...shares],
-      moveSeconds,
-    },
-    ...{ stake: `${stake}`, paid: paidOf(stake, session.game.rakeBps, shares.map(BigInt)).map(String) },
-  };
+  const result = position?.shares && resultOf(session, position.shares);
   return (
     <TableFrame
       {...{ game, owners, seat, stake, board: shown }}
