@@ -32,6 +32,13 @@ const CHUNKS = [
   { name: "three", test: /node_modules.three./ },
 ];
 
+/** Replaces the SDK's solver of the proof of work with one that runs the same code in a worker. */
+const SOLVE_IN_WORKER = {
+  name: "solve-in-worker",
+  enforce: "pre" as const,
+  resolveId: (source: string) => (source === "./solveChallenge" ? join(__dirname, "src/chain/solveInWorker.ts") : null),
+};
+
 async function buildWebApp(): Promise<void> {
   // Vite is an ES module and this file is CommonJS, so it needs a dynamic import.
   const { build } = await import("vite");
@@ -43,7 +50,7 @@ async function buildWebApp(): Promise<void> {
     renderChunk: (_code: string, { moduleIds }: { moduleIds: string[] }) => void bundled.push(...moduleIds),
   };
   await build({
-    plugins: [collect],
+    plugins: [collect, SOLVE_IN_WORKER],
     worker: { plugins: () => [collect] },
     configFile: false,
     root: __dirname,
@@ -55,6 +62,8 @@ async function buildWebApp(): Promise<void> {
       emptyOutDir: true,
       target: "es2022",
       assetsInlineLimit: 0,
+      // A browser without module preloading still loads every chunk, so the polyfill is not worth its size.
+      modulePreload: { polyfill: false },
       reportCompressedSize: false,
       chunkSizeWarningLimit: 700,
       rolldownOptions: {
@@ -80,8 +89,6 @@ async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
     entryPoints: [join(__dirname, "src/features/world/standalone.tsx")],
     ...{ bundle: true, minify: true, write: false, outdir: "unused", target: "es2022", format: "iife" },
-    // The bundle includes the code that starts the proof of work's worker, but the viewer solves without a worker.
-    logOverride: { "empty-import-meta": "silent" },
   });
   const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);
   const hash = createHash("sha256").update(script).digest("base64");
@@ -115,7 +122,7 @@ async function compress(): Promise<void> {
   const files = readdirSync(DRAFT, { recursive: true, encoding: "utf8" }).filter((file) => TEXTS.test(file));
   const writing = files.map(async (file) => {
     const text = readFileSync(join(DRAFT, file));
-    writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(text, { level: 9 }));
+    writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(text, { level: 9, memLevel: 6 }));
     writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text));
   });
   await Promise.all(writing);

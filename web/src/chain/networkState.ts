@@ -11,7 +11,6 @@ export const server: Server = {
   origin: location.origin,
   fetcher: (url, init) =>
     fetch(url, { ...init, keepalive: init.method === "POST" && !url.startsWith(`${location.origin}/rpc`) }),
-  solve: async (challenge) => (await import("./solveInWorker")).solveInWorker(challenge),
 };
 
 /** The network's configuration and status. It is undefined until the server's first response. */
