@@ -71,7 +71,10 @@ function printWarnings(): void {
 
 export const mochaHooks = {
   afterEach(this: Context): void {
-    if (this.currentTest?.state === "failed") printWarnings();
+    if (this.currentTest?.state !== "failed") return;
+    // Mocha prints errors only when the whole run has ended.
+    console.log(this.currentTest.err?.stack);
+    printWarnings();
   },
   async afterAll(): Promise<void> {
     await (await shared?.started)?.stop();
