@@ -20,6 +20,10 @@ const CELLS = [
   ["0x03", "0x04"],
 ] as const;
 
+const GROUP_SIZE = 4;
+/** Turns are long enough for the first tables to wait until everyone is seated. */
+const CLOCK = { moveSeconds: 1_800, lifeSeconds: 180_000 };
+
 /** The number of players who have completed each activity. */
 export interface Lesson {
   readonly signedUp: number;
@@ -42,21 +46,37 @@ export function playInOrder(movesOf: (seat: number) => readonly string[]): (view
 type Pupil = Awaited<ReturnType<typeof signUp>>;
 
 /**
- * Has an even number of new players at one IP address open accounts at the same time, send each other a chat message,
- * meet in the lobby, and play a free game to its end. Rejects with the first error that any of them gets.
+ * Has an even number of new players at one IP address open accounts, send each other a chat message, and meet in the
+ * lobby. They then play their free games at the same time. Rejects with the first error that any of them gets.
  */
 export async function holdLesson(route: Route, size: number, signal: AbortSignal): Promise<Lesson> {
   setMaxListeners(0, signal);
-  const pupils = await Promise.all(Array.from({ length: size }, () => signUp(siteClient(route))));
+  const pupils = await inGroups(
+    Array.from({ length: size }, () => siteClient(route)),
+    signUp,
+  );
   try {
-    await Promise.all(pupils.map(openChat));
-    const chatted = await Promise.all(pupils.map((pupil, at) => greet(pupil, pupils[at ^ 1] as Pupil)));
-    const views = await Promise.all(pupils.map((pupil) => play(pupil, signal)));
-    const played = views.filter((view) => view?.isPaid === true && `${view.position?.shares}` === "10000,0");
+    await inGroups(pupils, openChat);
+    const chatted = await inGroups(pupils, (pupil) => greet(pupil, pupils[pupils.indexOf(pupil) ^ 1] as Pupil));
+    const games = await inGroups(pupils, (pupil) => sitDown(pupil, signal));
+    const views = await Promise.all(games.map((play) => play()));
+    const played = views.filter(({ isPaid, position }) => isPaid && `${position?.shares}` === "10000,0");
     return { signedUp: pupils.length, chatted: chatted.length, played: played.length };
   } finally {
     for (const { chat } of pupils) chat.close();
   }
+}
+
+/**
+ * Runs a step for a few players at a time. All players sign in this one thread, so thirty at once would exceed the
+ * clients' own timeouts on a busy machine.
+ */
+async function inGroups<Item, Result>(items: readonly Item[], step: (item: Item) => Promise<Result>) {
+  const results: Result[] = [];
+  for (let at = 0; at < items.length; at += GROUP_SIZE) {
+    results.push(...(await Promise.all(items.slice(at, at + GROUP_SIZE).map(step))));
+  }
+  return results;
 }
 
 async function signUp(server: Server) {
@@ -95,17 +115,20 @@ async function greet({ chat, player }: Pupil, neighbor: Pupil): Promise<void> {
   await until("the neighbor's message", async () => chat.shown.some(({ text }) => text === expected));
 }
 
-async function play({ server, network, player, store }: Pupil, signal: AbortSignal): Promise<TableView | undefined> {
+/** Finds a table in the lobby, and returns a function that plays its game until the payout. */
+async function sitDown({ server, network, player, store }: Pupil, signal: AbortSignal) {
   const game = await ask<GameWithRules>(server, "/games/tic-tac-toe");
-  const [ticket] = tablesOffered(game, 2, { max: 0n, fast: 0n });
+  const [free] = tablesOffered(game, 2, { max: 0n, fast: 0n });
   const rules = await rulesOfCode(game.code, game.callGas);
-  const session = ticket && (await findTable({ server, player, ticket, signal }));
-  if (session === undefined) return undefined;
-  const paid = new AbortController();
-  const moves = playInOrder((seat) => CELLS[seat] ?? []);
-  const onView = (view: TableView): void => (view.isPaid ? paid.abort() : moves(view, table));
-  const forcing = forcingAt(server, network, session);
-  const table: Table = new Table({ api: player.api, player, session, rules, store, forcing, onView });
-  await watch(server, table, session, AbortSignal.any([signal, paid.signal]));
-  return table.view;
+  const session = free && (await findTable({ server, player, ticket: { ...free, ...CLOCK }, signal }));
+  if (session === undefined) throw new Error("the lobby found no table in time");
+  return async (): Promise<TableView> => {
+    const paid = new AbortController();
+    const moves = playInOrder((seat) => CELLS[seat] ?? []);
+    const onView = (view: TableView): void => (view.isPaid ? paid.abort() : moves(view, table));
+    const forcing = forcingAt(server, network, session);
+    const table: Table = new Table({ api: player.api, player, session, rules, store, forcing, onView });
+    await watch(server, table, session, AbortSignal.any([signal, paid.signal]));
+    return table.view;
+  };
 }
