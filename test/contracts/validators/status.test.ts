@@ -114,6 +114,15 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
     });
 
+    it("limits the notice to 12 hours if sets are published less often than that [VAL-14]", async () => {
+      const { registry, members } = await deployRegistry({ rotationDelay: 7n * 3_600n });
+      for (const member of members) await register(registry, member);
+      await registry.publishEpoch();
+      await time.increase(RENEW_AFTER);
+      await registry.jail(members[0]!.address);
+      expect(await registry.publishableFrom()).to.equal((await now()) + 12n * 3_600n);
+    });
+
     it("ends the notice when the jailed operator returns", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       await time.increase(INTERVAL);

@@ -109,6 +109,7 @@ export interface RegistryFixture {
 
 export interface RegistryChoice {
   readonly genesis?: number;
+  readonly rotationDelay?: bigint;
   readonly others?: number;
   readonly minSigners?: number;
   /** False leaves them to the test; otherwise `admin` stands in for the proofs about certificates. */
@@ -132,11 +133,17 @@ async function makeMembers(count: number, first: number): Promise<Member[]> {
 
 /** A gateway without an epoch, and a registry that can rotate and pause it, without operators. */
 export async function deployRegistry(choice: RegistryChoice = {}): Promise<RegistryFixture> {
-  const { genesis = 5, others: otherCount = 4, minSigners = 4, slashers = true } = choice;
+  const {
+    genesis = 5,
+    others: otherCount = 4,
+    minSigners = 4,
+    slashers = true,
+    rotationDelay = ROTATION_DELAY,
+  } = choice;
   const [admin, stranger, backer] = await ethers.getSigners();
   const manager = await deploy<AccessManager>("AccessManager", [await admin!.getAddress()]);
   const none = { epoch: 0n, validUntil: 0n, signers: [] };
-  const parameters = [await manager.getAddress(), minSigners, ROTATION_DELAY, OVERLAP, none];
+  const parameters = [await manager.getAddress(), minSigners, rotationDelay, OVERLAP, none];
   const gateway = await deploy<Gateway>("Gateway", parameters);
   await gateway.addLane(REMOTE_CHAIN, REMOTE_GATEWAY, LIMITS);
   const members = await makeMembers(genesis, 1);
