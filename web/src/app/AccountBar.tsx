@@ -21,7 +21,8 @@ export function AccountBar() {
         {standing !== undefined && (
           <a class="button" href="/wallet" translate={false} title={t("Game balance")}>
             <Icon name="play" />
-            {amountText(standing.nativeBalance, nativeToken())}
+            {/* The one wei that opens an account would not fit on a phone. */}
+            {amountText(standing.nativeBalance > 1n ? standing.nativeBalance : 0n, nativeToken())}
           </a>
         )}
         <a href="/account">
