@@ -4,7 +4,7 @@ import type { AnyAbi } from "../../protocol/contractAbi";
 import type { LedgerCrypto } from "../../protocol/layer2/crypto";
 import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
-import type { VisitorChain } from "./api/visitorChains";
+import type { VisitorChain } from "./visitorChains";
 import type { IndexerConfig } from "./indexerConfig";
 import type { IndexerStore } from "./indexerStore";
 

@@ -28,7 +28,7 @@ import { isList, openApiOf } from "./openApi";
 import { addOrder } from "./queries/orders";
 import { PARAMETER, chainOf, type Indexer, type Route } from "../route";
 import { ROUTES } from "./routes/routes";
-import { visitorChains } from "./visitorChains";
+import { visitorChains } from "../visitorChains";
 
 /** Burst size, in seconds' worth of requests. Visitors without tokens at one address open the web app within it. */
 const BURST_SECONDS = 30;

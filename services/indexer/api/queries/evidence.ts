@@ -5,7 +5,7 @@ import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
 import { chainOf, known, type Indexer } from "../../route";
-import type { VisitorChain } from "../visitorChains";
+import type { VisitorChain } from "../../visitorChains";
 import { signaturesOf } from "./signatures";
 
 /** Number of blocks after its announcement by which a new BSC validator set has started voting. */

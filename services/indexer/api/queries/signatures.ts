@@ -19,7 +19,7 @@ import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
 import { ONLY } from "../../entities";
 import { chainOf, known, type Indexer } from "../../route";
-import type { VisitorChain } from "../visitorChains";
+import type { VisitorChain } from "../../visitorChains";
 
 /** Timeout for requests to relayers. An unresponsive relayer delays a diagnosis by this long. */
 const PEER_MS = 2_000;

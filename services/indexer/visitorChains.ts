@@ -1,7 +1,7 @@
-import { RpcBudget, VisitorRpc, type Caller } from "../../../runtime/chain/endpoints/visitorRpc";
-import type { Clock } from "../../../runtime/ports";
-import type { ChainSource } from "../chainSource";
-import type { IndexerChainConfig } from "../indexerConfig";
+import { RpcBudget, VisitorRpc, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
+import type { Clock } from "../../runtime/ports";
+import type { ChainSource } from "./chainSource";
+import type { IndexerChainConfig } from "./indexerConfig";
 
 /** Time after which an epoch block is requested again if reading it failed. */
 const RETRY_MS = 1_000;
