@@ -8,7 +8,7 @@ import { UserFacingError } from "../../ui/userFacingError";
 import { nameOf } from "../../account/PlayerLink";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
-import { isTurnAlerted } from "../play/table/attention";
+import { isTurnAlerted } from "../../account/turnAlert";
 import { Act, Person, WithChat, Write } from "./parts";
 import { currentChat, lineTakers } from "./session";
 

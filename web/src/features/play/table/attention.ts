@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { isTurnAlerted } from "../../../account/turnAlert";
 import { t } from "../../../ui/language";
 
 /**
@@ -20,9 +21,6 @@ const SETTLE_MS = 400;
 const MARK = `● ${t("Your move")} · `;
 
 export const isMuted = signal(localStorage.getItem("muted") !== null);
-
-/** True while the player is being alerted to their turn. */
-export const isTurnAlerted = signal(false);
 
 export function mute(muted: boolean): void {
   isMuted.value = muted;
