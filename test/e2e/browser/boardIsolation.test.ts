@@ -33,7 +33,9 @@ interface Report {
 
 for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: startFirefox })) {
   describe(`A hostile board in ${name}`, () => {
-    let [browser, page, site] = [] as unknown as [Browser, Page, OriginsScene];
+    let browser: Browser;
+    let page: Page;
+    let site: OriginsScene;
     let foreign = "";
     /** Everything that has reached the foreign server. */
     const leaks: string[] = [];

@@ -135,7 +135,8 @@ async function startUpstream(name: string) {
 
 // With two sites, the response to an honest request shows whether the proxy considers the first one down.
 describe("Two sites behind ops/haproxy.cfg", () => {
-  let [sites, proxy] = [] as unknown as [Awaited<ReturnType<typeof startSite>>[], LocalProxy];
+  let sites: Awaited<ReturnType<typeof startSite>>[];
+  let proxy: LocalProxy;
 
   /** Returns the name of the site that serves an honest visitor. */
   const servingSite = async (): Promise<unknown> =>
@@ -176,7 +177,9 @@ describe("Two sites behind ops/haproxy.cfg", () => {
 
 describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
   type Upstream = Awaited<ReturnType<typeof startUpstream>>;
-  let [web, sequencer, proxy] = [] as unknown as [Upstream, Upstream, LocalProxy];
+  let web: Upstream;
+  let sequencer: Upstream;
+  let proxy: LocalProxy;
   const cleanups: (() => unknown)[] = [];
 
   async function start(options: Partial<LocalProxyOptions> = {}): Promise<void> {

@@ -9,6 +9,12 @@ import { t } from "../ui/language";
 import { accountText } from "../account/knownNames";
 import { useReminders } from "../account/reminders";
 
+/**
+ * The balance is rounded down to a multiple of this many wei. A smaller amount, such as the one wei that opens an
+ * account, has too many digits for a phone's header.
+ */
+const SHOWN_WEI = 10n ** 12n;
+
 /** Shows the signed-in account in the page header, or a sign-in button if there is none. */
 export function AccountBar() {
   const address = remembered.value?.address;
@@ -21,8 +27,7 @@ export function AccountBar() {
         {standing !== undefined && (
           <a class="button" href="/wallet" translate={false} title={t("Game balance")}>
             <Icon name="play" />
-            {/* The one wei that opens an account would not fit on a phone. */}
-            {amountText(standing.nativeBalance > 1n ? standing.nativeBalance : 0n, nativeToken())}
+            {amountText(standing.nativeBalance - (standing.nativeBalance % SHOWN_WEI), nativeToken())}
           </a>
         )}
         <a href="/account">
