@@ -2,10 +2,10 @@ import { keccak256 } from "ethers";
 import { NAMES } from "../../protocol/abi/names";
 import type { NameRequest, SponsorNames } from "../../protocol/api/siteNetwork";
 import { nodeOf, outlineOf } from "../../protocol/apps/people/names";
+import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
-import { ReadCache } from "./readCache";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 

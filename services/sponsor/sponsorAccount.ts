@@ -6,8 +6,8 @@ import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/lay
 import { lastAttempt } from "../../relayer/store/submitAttempt";
 import { decodeCallResult } from "../../runtime/chain/callResult";
 import type { Caller, VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
+import { ReadCache } from "../../runtime/chain/readCache";
 import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
-import { ReadCache } from "./readCache";
 
 /** Time for which the balance and the gas price are cached, because anyone can trigger these lookups with a request. */
 const CACHE_TTL_MS = 10_000;

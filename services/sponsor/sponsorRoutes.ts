@@ -1,13 +1,13 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { FastWithdrawalLimit } from "../../protocol/api/siteNetwork";
+import { ReadCache } from "../../runtime/chain/readCache";
 import { clientOf, type Client } from "../../runtime/http/client";
 import { ClientRateLimit } from "../../runtime/http/clientLimits";
 import { closingSignal } from "../../runtime/http/closingSignal";
 import { parseRequest, rateLimited, tokenRequired } from "../../runtime/http/httpError";
 import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
-import { ReadCache } from "./readCache";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
 import type { FreeNames } from "./freeNames";

@@ -47,10 +47,12 @@ describe("The keeper of polls", () => {
   let polls: Polls;
   /** Runs between a simulation and its transaction. */
   let meanwhile: (() => Promise<unknown>) | undefined;
+  /** The methods that the routes have called on the keeper's own endpoints, as opposed to the visitors' endpoint. */
+  let ownCalls: string[];
   const closables: Closable[] = [];
 
   beforeEach(async () => {
-    [scene, meanwhile] = [await startSavingsScene(), undefined];
+    [scene, meanwhile, ownCalls] = [await startSavingsScene(), undefined, []];
     polls = scene.home.polls as Polls;
     await setBalance(payee, ONE);
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
@@ -66,11 +68,18 @@ describe("The keeper of polls", () => {
       await meanwhile?.(),
       deps.txManager.submit(...args)
     );
+    const request: typeof deps.request = (method, ...rest) => (ownCalls.push(method), deps.request(method, ...rest));
     const clock = { ...systemClock, monotonic: () => 0 };
     api = createHttpApi([], log);
     addBallotRoutes(
       api,
-      { ...deps, clock, polls: `${config.contracts.Polls?.address}`, txManager: { ...deps.txManager, submit } },
+      {
+        ...deps,
+        request,
+        clock,
+        polls: `${config.contracts.Polls?.address}`,
+        txManager: { ...deps.txManager, submit },
+      },
       signal,
     );
   });
@@ -161,6 +170,20 @@ describe("The keeper of polls", () => {
     expect([await post(second, "10.0.0.2"), await sent()]).to.deep.equal(["RATE_LIMITED", 1]);
     meanwhile = () => polls.vote(pollId, ballotOf(1, 0));
     expect([await post(second), await post(second)]).to.deep.equal(["OVERTAKEN", "RATE_LIMITED"]);
+  });
+
+  it("uses its own RPC endpoints only for a call that it is about to send [KEEPER-6]", async () => {
+    const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
+    const cheap = await support.createPoll(polls, 5, 0);
+    const replay = (data: string) => Promise.all([1, 2, 3, 4].map((host) => post(data, `10.0.2.${host}`)));
+
+    const underpaid = POLLS.encodeFunctionData("register", [cheap.pollId, await cheap.registrationOf(0, { payee })]);
+    expect(new Set(await replay(underpaid))).to.deep.equal(new Set(["PAY_TOO_LOW"]));
+    expect(ownCalls.splice(0)).to.deep.equal(["eth_getBalance"]);
+
+    const ballot = POLLS.encodeFunctionData("vote", [pollId, ballotOf(0, 0, { payee })]);
+    expect(await replay(ballot)).to.have.members(["sent", "TagUsed", "TagUsed", "TagUsed"]);
+    expect(ownCalls).to.deep.equal(["eth_call", "eth_getBalance"]);
   });
 
   it("is not needed to find a poll, which no stranger's poll pushes out", async () => {

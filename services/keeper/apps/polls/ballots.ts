@@ -5,6 +5,7 @@ import { POLLS } from "../../../../protocol/abi/polls";
 import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../../../protocol/apps/polls/polls";
 import { revertData } from "../../../../protocol/revertData";
 import { FairQueue } from "../../../../runtime/async/fairQueue";
+import { ReadCache } from "../../../../runtime/chain/readCache";
 import { anonymousClient } from "../../../../runtime/http/client";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
@@ -20,6 +21,14 @@ const CLIENT = { perSecond: 1, burst: 30, waiting: 8, lossSeconds: 600 } as cons
 const BODY_BYTES = 10_000;
 /** Length of a 65-byte signature in hex, including the `0x` prefix. */
 const CONSENT_CHARACTERS = 132;
+/** Time for which requests share the gas price and the keeper's balance. */
+const FUNDS_CACHE_MS = 10_000;
+
+/** The gas price and the keeper's balance, both in wei. */
+interface Funds {
+  readonly gasPrice: bigint;
+  readonly balance: bigint;
+}
 
 const body = z.strictObject({ data: z.string() });
 
@@ -38,6 +47,21 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
   // Checking and sending have separate queues, so that invalid ballots do not delay valid ones.
   const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
+  const funds = new ReadCache<Funds>(FUNDS_CACHE_MS, deps.clock);
+  const check = async (request: BallotDeps["request"], call: TransactionCall): Promise<void> => {
+    const paid = await payOf(request, call, signal);
+    requireProfit(deps, call, paid, await funds.get("", () => fundsOf(deps, signal)));
+  };
+  const send = async (ask: BallotDeps["request"], call: TransactionCall) => {
+    await deps.txManager.recover(signal);
+    // An earlier transaction in the queue may have used this ballot's tag or ended the poll. The visitors' endpoint is
+    // asked first, so that copies of a ballot cause no calls to the keeper's own endpoints.
+    await check(ask, call);
+    // That endpoint and the cached values can be behind, which would make the keeper lose money.
+    funds.delete("");
+    await check(deps.request, call);
+    return deps.txManager.submit(call, signal);
+  };
   api.get(KEEPER_PATH, async () => ({ payee: deps.txManager.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
     const caller = anonymousClient(request.ip);
@@ -48,8 +72,8 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
     waiting.set(client, count + 1);
     try {
       const ask: BallotDeps["request"] = (...rpcCall) => deps.visitors.request(caller, ...rpcCall);
-      await checking.run(client, () => payOf(ask, call, signal));
-      const { hash, succeeded } = await sending.run(client, () => send(deps, call, signal));
+      await checking.run(client, () => check(ask, call));
+      const { hash, succeeded } = await sending.run(client, () => send(ask, call));
       if (succeeded) return { hash };
       rates.charge(client, CLIENT.burst + CLIENT.lossSeconds * CLIENT.perSecond);
       deps.log.warn({ hash }, "poll transaction reverted, another sender was first or the poll has ended");
@@ -111,20 +135,21 @@ async function payOf(request: BallotDeps["request"], { to, data, gasLimit }: Tra
   return BigInt(`${paid}`);
 }
 
-async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal) {
-  const { request, txManager, log } = deps;
-  await txManager.recover(signal);
-  // Simulate again, because the previous transaction may have used this ballot's tag or ended the poll.
-  const [paid, prices, balance] = await Promise.all([
-    payOf(request, call, signal),
+async function fundsOf({ request, txManager }: BallotDeps, signal: AbortSignal): Promise<Funds> {
+  const [prices, balance] = await Promise.all([
     txManager.prices(signal),
     request("eth_getBalance", [txManager.address, "latest"], signal),
   ]);
-  const cost = call.gasLimit * prices.gas;
+  return { gasPrice: prices.gas, balance: BigInt(`${balance}`) };
+}
+
+/** Throws PAY_TOO_LOW unless `paid` covers the call's gas limit, and KEEPER_BALANCE_LOW if the keeper cannot send it. */
+function requireProfit({ txManager, log }: BallotDeps, call: TransactionCall, paid: bigint, funds: Funds): void {
+  const cost = call.gasLimit * funds.gasPrice;
   if (paid < cost)
     throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
   // A transaction that the keeper cannot pay for would block all later nonces.
-  if (BigInt(`${balance}`) < 2n * cost) {
+  if (funds.balance < 2n * cost) {
     log.warn(
       { remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` },
       "keeper balance too low to pay for gas",
@@ -135,7 +160,6 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
       "The keeper's balance is too low to pay for gas. Contact the site's operator.",
     );
   }
-  return txManager.submit(call, signal);
 }
 
 export const BALLOT_JOB: KeeperJob = {

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
-import { HttpError } from "../../runtime/http/httpError";
-import type { Clock } from "../../runtime/ports";
+import { HttpError } from "../http/httpError";
+import type { Clock } from "../ports";
 
 const MAX_CACHED = 1_000;
 
