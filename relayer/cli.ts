@@ -76,6 +76,20 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   return 0;
 }
 
+async function evidence(config: RelayerConfig, own: boolean): Promise<void> {
+  const { exportEvidence } = await import("./app/status/evidenceStatus");
+  const { Store } = await import("./store/store");
+  const store = await Store.openReadOnly(config.store);
+  try {
+    const lines = exportEvidence(await store.evidence.all(), own);
+    lines.forEach(out);
+    const subject = own ? "this operator's validator" : "other validators";
+    if (lines.length === 0) process.stderr.write(`There is no open evidence against ${subject}.\n`);
+  } finally {
+    await store.close();
+  }
+}
+
 async function newPassword(passwordFile: string | undefined): Promise<string> {
   if (passwordFile !== undefined) return readFileSync(passwordFile, "utf8").replace(/\r?\n$/, "");
   const prompt = terminalPrompt();
@@ -187,6 +201,14 @@ withConfig(
     .argument("<words...>", "a message ID, or a source chain, a target chain and a sequence number"),
 ).action(async (words: readonly string[], options: { readonly config: string }) =>
   exit(await inspect(configOf(options), words)),
+);
+withConfig(
+  program
+    .command("evidence")
+    .description("print the open evidence against other validators, in the format of validator:slash --file")
+    .option("--own", "print the evidence against this operator's own validator instead"),
+).action((options: { readonly config: string; readonly own?: boolean }) =>
+  evidence(configOf(options), options.own === true),
 );
 program.addCommand(keysCommand());
 runCommand(program);

@@ -437,23 +437,78 @@ tests:
             exp_annotations:
               summary: A relayer refused to sign a statement that conflicts with one it signed earlier
               runbook: docs/guides/operate/runbook.md#signingconflict
-  - name: EquivocationSeen fires
+  - name: ValidatorMisbehaved fires while the evidence is open
     interval: 1m
     input_series:
-      - series: relayer_equivocations_total{job="relayer",instance="relayer:7400",lane="56>9700"}
-        values: _x10 1x90
+      - series: relayer_evidence_open{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="false"}
+        values: _x10 1x170
+      - series: relayer_evidence_found_timestamp_seconds{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="false"}
+        values: _x10 600x170
     alert_rule_test:
-      - eval_time: 12m
-        alertname: EquivocationSeen
+      - eval_time: 2h
+        alertname: ValidatorMisbehaved
         exp_alerts:
           - exp_labels:
               severity: critical
               job: relayer
               instance: relayer:7400
-              lane: 56>9700
+              validator: "0xA1"
+              offense: false_rotation
+              own: "false"
             exp_annotations:
-              summary: A validator signed conflicting headers on lane 56>9700
-              runbook: docs/guides/operate/runbook.md#equivocationseen
+              summary: "Validator 0xA1 committed a slashable offense: false_rotation"
+              runbook: docs/guides/operate/runbook.md#validatormisbehaved
+      - eval_time: 2h
+        alertname: OwnKeyCompromised
+        exp_alerts: []
+  - name: ValidatorMisbehaved fires for an hour if the validator was slashed at once
+    interval: 1m
+    input_series:
+      - series: relayer_evidence_open{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="false"}
+        values: _x10 0x170
+      - series: relayer_evidence_found_timestamp_seconds{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="false"}
+        values: _x10 600x170
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ValidatorMisbehaved
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: relayer
+              instance: relayer:7400
+              validator: "0xA1"
+              offense: false_rotation
+              own: "false"
+            exp_annotations:
+              summary: "Validator 0xA1 committed a slashable offense: false_rotation"
+              runbook: docs/guides/operate/runbook.md#validatormisbehaved
+      - eval_time: 2h
+        alertname: ValidatorMisbehaved
+        exp_alerts: []
+  - name: OwnKeyCompromised fires
+    interval: 1m
+    input_series:
+      - series: relayer_evidence_open{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="true"}
+        values: _x10 1x170
+      - series: relayer_evidence_found_timestamp_seconds{job="relayer",instance="relayer:7400",validator="0xA1",offense="false_rotation",own="true"}
+        values: _x10 600x170
+    alert_rule_test:
+      - eval_time: 2h
+        alertname: OwnKeyCompromised
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: relayer
+              instance: relayer:7400
+              validator: "0xA1"
+              offense: false_rotation
+              own: "true"
+            exp_annotations:
+              summary: "This validator's own signing key committed a slashable offense: false_rotation"
+              runbook: docs/guides/operate/runbook.md#ownkeycompromised
+      - eval_time: 2h
+        alertname: ValidatorMisbehaved
+        exp_alerts: []
   - name: ValidatorRemoved fires
     interval: 1m
     input_series:
@@ -963,10 +1018,16 @@ tests:
         alertname: SigningConflict
         exp_alerts: []
       - eval_time: 30m
-        alertname: EquivocationSeen
+        alertname: ValidatorMisbehaved
         exp_alerts: []
       - eval_time: 3h
-        alertname: EquivocationSeen
+        alertname: ValidatorMisbehaved
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: OwnKeyCompromised
+        exp_alerts: []
+      - eval_time: 3h
+        alertname: OwnKeyCompromised
         exp_alerts: []
       - eval_time: 30m
         alertname: ValidatorRemoved

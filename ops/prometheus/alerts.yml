@@ -210,15 +210,24 @@ groups:
         annotations:
           summary: "A relayer refused to sign a statement that conflicts with one it signed earlier"
           runbook: docs/guides/operate/runbook.md#signingconflict
-      - alert: EquivocationSeen
+      - alert: ValidatorMisbehaved
         expr: >-
-          increase(relayer_equivocations_total[1h]) > 0
-          or (relayer_equivocations_total > 0 unless relayer_equivocations_total offset 1h)
+          relayer_evidence_open{own="false"} == 1
+          or time() - relayer_evidence_found_timestamp_seconds{own="false"} < 3600
         labels:
           severity: critical
         annotations:
-          summary: "A validator signed conflicting headers on lane {{ $labels.lane }}"
-          runbook: docs/guides/operate/runbook.md#equivocationseen
+          summary: "Validator {{ $labels.validator }} committed a slashable offense: {{ $labels.offense }}"
+          runbook: docs/guides/operate/runbook.md#validatormisbehaved
+      - alert: OwnKeyCompromised
+        expr: >-
+          relayer_evidence_open{own="true"} == 1
+          or time() - relayer_evidence_found_timestamp_seconds{own="true"} < 3600
+        labels:
+          severity: critical
+        annotations:
+          summary: "This validator's own signing key committed a slashable offense: {{ $labels.offense }}"
+          runbook: docs/guides/operate/runbook.md#ownkeycompromised
       - alert: ValidatorRemoved
         expr: >-
           relayer_validator_status >= 4

@@ -12,6 +12,7 @@ import { documentSchema, sequencerSchema, type ConfigFile } from "../config/conf
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
 import { validateCassini } from "../cassini/cassiniConfig";
+import { validateEvidence } from "../evidence/evidenceConfig";
 import { validateRollup } from "../layer2/layer2Config";
 import { validateSequencer } from "../layer2/sequencer/sequencerConfig";
 import { validateWatchtower } from "../watchtower/watchtowerConfig";
@@ -27,6 +28,7 @@ const RULES: readonly ConfigRule[] = [
   validateWatchtower,
   validateRollup,
   validateSequencer,
+  validateEvidence,
 ];
 
 /** Reads and parses a configuration file. */
@@ -57,6 +59,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
     roles: given.roles,
     rollup: rollupOf(given, directory),
     send: given.send,
+    submitEvidence: given.submitEvidence,
     chains,
     lanes: given.lanes.flatMap(([one, other]) => lanesOf(chainNamed(one), chainNamed(other))),
     signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),

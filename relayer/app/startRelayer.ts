@@ -4,6 +4,7 @@ import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import { startCassini } from "../cassini/startCassini";
+import { startEvidence } from "../evidence/startEvidence";
 import type { Context, Role } from "../role/role";
 import { startWatchtower } from "../watchtower/startWatchtower";
 import { buildApi } from "./api";
@@ -50,6 +51,7 @@ async function startRoles(context: Context, closables: Closable[]): Promise<read
   };
   add(startCassini(context));
   add(startWatchtower(context));
+  add(startEvidence(context));
   const { rollup } = context.config;
   if (rollup === undefined) return roles;
   const { startLayer2 } = await import("../layer2/startLayer2");

@@ -1,7 +1,6 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { Header, Rotation, Target } from "../../protocol/crosschain/header";
 import type { Disagreement } from "./headers";
-import type { Attestation } from "../../runtime/ports";
 
 /** The names of the messaging module's background loops. Each loop is retried after a failure. */
 export type Part =
@@ -67,15 +66,6 @@ export type CassiniEvent =
       readonly lane: LaneEnds;
       readonly peer: string;
       readonly reason: "wrong_lane" | "wrong_signature" | "malformed";
-    }
-  /**
-   * One key signed two conflicting lane headers. This event's log line can be passed to `validator:slash` as evidence.
-   */
-  | {
-      readonly kind: "equivocation";
-      readonly lane: LaneEnds;
-      readonly signer: string;
-      readonly attestations: readonly Attestation[];
     }
   | {
       readonly kind: "delivering";

@@ -17,7 +17,6 @@ const LINES: LogLines<Progress["kind"]> = {
   signing_rejected: ["error", "header not signed: conflicts with an earlier signature"],
   collected: ["debug", "signatures collected"],
   peer_misbehaved: ["warn", "peer misbehaved"],
-  equivocation: ["error", "equivocation: one key signed two different headers"],
   delivering: ["debug", "delivery started"],
   delivered: ["info", "delivery executed"],
   overtaken: ["debug", "another relayer delivered first"],
@@ -86,8 +85,6 @@ function countOfLane(metrics: Metrics, lane: string, event: LaneEvent): void {
       return metrics.attestationsCollected.inc({ lane, peer: new URL(event.peer).host }, event.signatures);
     case "peer_misbehaved":
       return metrics.rejections.inc({ part: "collector", code: event.reason.toUpperCase() });
-    case "equivocation":
-      return metrics.equivocations.inc({ lane });
     case "delivered":
       metrics.deliveries.inc({ lane, outcome: "delivered" });
       metrics.deliveryGas.inc({ lane }, Number(event.gasUsed));

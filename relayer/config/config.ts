@@ -122,6 +122,8 @@ export interface RelayerConfig {
   };
   readonly rollup: RollupConfig | undefined;
   readonly send: boolean;
+  /** True if the relayer submits slashing proofs against other validators. */
+  readonly submitEvidence: boolean;
   readonly chains: readonly ChainConfig[];
   /** Lanes in both directions. */
   readonly lanes: readonly LaneEnds[];

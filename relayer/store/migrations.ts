@@ -255,4 +255,30 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "evidence",
+    statements: [
+      `create table evidence (
+        validator text primary key,
+        offense text not null,
+        statements text not null,
+        excerpt text,
+        own bigint not null,
+        status text not null check (status in ('open', 'slashed', 'expired')),
+        found_at bigint not null,
+        closed_at bigint
+      )`,
+      `create table evidence_candidates (
+        signer text not null,
+        origin text not null check (origin in ('peer', 'chain')),
+        digest text not null,
+        kind text not null check (kind in ('header', 'rotation', 'certificate')),
+        statement text not null,
+        seen_at bigint,
+        checked_at bigint,
+        primary key (signer, origin, digest)
+      )`,
+      `create table evidence_cursors (chain_id bigint primary key, block bigint not null)`,
+    ],
+  },
 ];

@@ -85,6 +85,37 @@ export interface Schema {
     signature: string;
     own: bigint;
   };
+  /** Verified evidence of misbehavior, with at most one row per validator. */
+  evidence: {
+    validator: string;
+    offense: string;
+    /** JSON of one or two `Statement` values. */
+    statements: string;
+    /** JSON of a `LaneExcerpt`, or null if the proof needs no lane history. */
+    excerpt: string | null;
+    own: bigint;
+    status: string;
+    /** Unix milliseconds. `closed_at` uses the same unit, and is null while the evidence is open. */
+    found_at: bigint;
+    closed_at: bigint | null;
+  };
+  /** Signed statements that may turn out to be an offense. */
+  evidence_candidates: {
+    signer: string;
+    origin: string;
+    digest: string;
+    kind: string;
+    /** JSON of a `Statement`. */
+    statement: string;
+    /** When the examiner first saw the row and last checked it, in Unix seconds. Each is null until then. */
+    seen_at: bigint | null;
+    checked_at: bigint | null;
+  };
+  evidence_cursors: {
+    chain_id: bigint;
+    /** Last block whose transactions were searched for signatures. */
+    block: bigint;
+  };
   deliveries: {
     lane: string;
     key: string;

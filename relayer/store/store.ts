@@ -6,6 +6,7 @@ import { AttestationRepository } from "./repositories/attestationRepository";
 import { BlockRepository } from "./repositories/blockRepository";
 import { ChannelRepository } from "./repositories/channelRepository";
 import { DeliveryRepository } from "./repositories/deliveryRepository";
+import { EvidenceRepository } from "./repositories/evidenceRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
@@ -17,6 +18,7 @@ import type { Schema, StoreEngine } from "./schema";
 import { openSqlite, readSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
 import { TransactionRepository } from "./repositories/transactionRepository";
 import { UnprovenLogRepository } from "./repositories/unprovenLogRepository";
+import { UnverifiedHeaderRepository } from "./repositories/unverifiedHeaderRepository";
 
 /**
  * All repositories of the store. Each repository method runs as one database transaction or as part of an enclosing
@@ -27,6 +29,8 @@ export class Repositories {
   readonly blocks: BlockRepository;
   readonly unprovenLogs: UnprovenLogRepository;
   readonly attestations: AttestationRepository;
+  readonly unverifiedHeaders: UnverifiedHeaderRepository;
+  readonly evidence: EvidenceRepository;
   readonly deliveries: DeliveryRepository;
   readonly transactions: TransactionRepository;
   readonly leases: LeaseRepository;
@@ -40,6 +44,8 @@ export class Repositories {
     this.blocks = new BlockRepository(db);
     this.unprovenLogs = new UnprovenLogRepository(db);
     this.attestations = new AttestationRepository(db, attested);
+    this.unverifiedHeaders = new UnverifiedHeaderRepository(db);
+    this.evidence = new EvidenceRepository(db);
     this.deliveries = new DeliveryRepository(db);
     this.transactions = new TransactionRepository(db);
     this.leases = new LeaseRepository(db, kind);

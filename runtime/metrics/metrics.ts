@@ -98,10 +98,20 @@ export class Metrics {
     "Verified signatures collected from other operators",
     ["lane", "peer"],
   );
-  readonly equivocations = this.counter(
-    "equivocations_total",
-    "Equivocations: keys that signed two different headers",
-    ["lane"],
+  readonly evidenceOpen = this.gauge(
+    "evidence_open",
+    "1 while the stored evidence can get a validator slashed, 0 once it is closed",
+    ["validator", "offense", "own"],
+  );
+  readonly evidenceFound = this.gauge(
+    "evidence_found_timestamp_seconds",
+    "Time at which the evidence against a validator was found, Unix seconds",
+    ["validator", "offense", "own"],
+  );
+  readonly evidenceSubmissions = this.counter(
+    "evidence_submissions_total",
+    "Attempts to submit a slashing proof by outcome: slashed, reverted, or skipped after simulation",
+    ["outcome"],
   );
   readonly deliveries = this.counter("deliveries_total", "Deliveries by outcome", ["lane", "outcome"]);
   readonly messagesDelivered = this.counter("messages_delivered_total", "Messages delivered by this operator", [

@@ -8,35 +8,17 @@ import { GATEWAY } from "../../protocol/abi/gateway";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest, type Header, type Target } from "../../protocol/crosschain/header";
 import { createLog } from "../../runtime/log/log";
-import { RemoteChain, proveQuorum, sendBurst, signDigest, signRotation } from "../support/contracts/crosschain";
+import { RemoteChain, proveQuorum, signDigest, signRotation } from "../support/contracts/crosschain";
 import { OFFENCE } from "../support/contracts/validators";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { Layer2, bodyOf, commitmentOf } from "../support/layer2/rollup";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { postedLayer2 } from "./layer2/postedLayer2";
+import { busyLane } from "./busyLane";
 import { errorMessageOf, run } from "./support";
 
 const REMOTE_TARGET = { chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY };
 const FALSE = id("false");
-
-/** A lane past its first checkpoint both ways, with true headers from before and after that. */
-async function busyLane() {
-  const posted = await postedLayer2();
-  const { gateway } = posted.deployment;
-  const remote = new RemoteChain({ chainId: 31_337n, gateway: await gateway.getAddress() });
-  const headers: Header[] = [];
-  for (const count of [2, 128, 128, 1]) {
-    await sendBurst(gateway, count);
-    const from = BigInt(remote.messages.length + 1);
-    for (let sent = 0; sent < count; sent++)
-      remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
-    await gateway.deliver(encodeDelivery(remote.delivery(attesters(), { from })), { gasLimit: 16_000_000 });
-    const { outSeq: toSeq, outAcc: acc, inSeq: ackSeq, resAcc } = await gateway.laneState(REMOTE_CHAIN);
-    headers.push({ source: 31_337n, sourceBlock: toSeq, epoch: 1n, toSeq, acc, ackSeq, resAcc });
-  }
-  return { ...posted, gateway, remote, early: headers[0]!, late: headers[2]! };
-}
 
 /** Returns the line of a log that has these headers, signed by one validator. */
 function logged(target: Target, ...headers: readonly Header[]): string {

@@ -10,6 +10,7 @@ import { endpointTrust } from "../endpointTrust";
 import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { askOwnProcess, type OwnProcess } from "./ownProcess";
+import { describeEvidence } from "./evidenceStatus";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
 
@@ -67,6 +68,9 @@ export async function describeStatus(
     }
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
+  const evidence = describeEvidence(await store.evidence.all(), config);
+  lines.push(...evidence.lines);
+  needs.push(...evidence.needs);
   if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
   return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }

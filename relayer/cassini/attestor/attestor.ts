@@ -194,6 +194,7 @@ export class Attestor {
     } catch (error) {
       if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
       emit({ kind: "signing_rejected", lane: this.lane, header: attestation.header, error });
+      await store.evidence.addCandidate(signed, "peer");
     }
   }
 }

@@ -1,11 +1,9 @@
-import { isDeepStrictEqual } from "node:util";
 import { getAddress } from "ethers";
 import { headerPositions } from "../../../protocol/crosschain/equivocation";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Attestation, AttestationPeer, ChainReader, Clock } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { signedBy } from "./attestor";
-import { PAGE_LIMIT } from "./peerMessages";
 import type { Emit } from "../cassiniEvents";
 import { sourceOf, targetOf } from "../lane";
 import type { SignerSets } from "../signerSets";
@@ -137,25 +135,16 @@ export class Collector {
   }
 
   /**
-   * Stores attestations and returns how many were stored. If a signer has signed two conflicting lane headers, this
-   * reports the equivocation and stores the second header as evidence. Any further conflicting headers are dropped.
+   * Stores attestations and returns how many were stored. Those that conflict with a stored one are kept too, because
+   * misbehavior detection (`relayer/evidence`) searches the store for them.
    */
   private async keep(attestations: readonly Attestation[]): Promise<number> {
-    const { store, emit } = this.deps;
+    const { store } = this.deps;
     const fresh: Attestation[] = [];
     const evidence: Attestation[] = [];
     for (const attestation of attestations) {
-      const { signer, header } = attestation;
-      const [first, ...more] = await store.attestations.contradicting(this.lane, signer, header);
-      if (more.length > 0) continue;
-      if (first === undefined) {
-        fresh.push(attestation);
-        continue;
-      }
-      const stored = await store.attestations.bySigner(this.lane, signer, first.header.sourceBlock - 1n, PAGE_LIMIT);
-      const earlier = stored.filter((each) => isDeepStrictEqual(each.header, first.header));
-      emit({ kind: "equivocation", lane: this.lane, signer, attestations: [...earlier, attestation] });
-      evidence.push(attestation);
+      const conflicts = await store.attestations.contradicting(this.lane, attestation.signer, attestation.header);
+      (conflicts.length === 0 ? fresh : evidence).push(attestation);
     }
     return (
       (await store.attestations.collect(this.lane, fresh, UNVERIFIED_HEADERS)) +

@@ -1,7 +1,6 @@
-import { concat, type Provider } from "ethers";
+import type { Provider } from "ethers";
 import { eventsSince } from "../../../deploy/eventLogs";
 import {
-  encodeResult,
   extendAll,
   messageSeed,
   resultLeaf,
@@ -11,10 +10,8 @@ import {
 } from "../../../protocol/crosschain/hashChain";
 import { messageLeaf } from "../../../protocol/crosschain/message";
 import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/gatewayLogs";
+import { NO_EVIDENCE, headEvidence, resultEvidence } from "../../../relayer/evidence/proofs";
 import { TaskError } from "../../taskError";
-
-/** The gateway stores a checkpoint of a lane's hash chain once per this many messages. */
-const CHECKPOINT_INTERVAL = 256n;
 
 /**
  * The messages and acknowledgments of one lane of the home chain's gateway, read from its logs. They are the evidence
@@ -59,31 +56,22 @@ export class LaneHistory {
    * from there to the next checkpoint or the end of the lane.
    */
   head(toSeq: bigint) {
-    const [at, end] = [Number(toSeq), Number((toSeq / CHECKPOINT_INTERVAL + 1n) * CHECKPOINT_INTERVAL)];
-    const acc = extendAll(messageSeed(this.lane), this.leaves.slice(0, at));
-    return { acc, leavesAfter: concat(this.leaves.slice(at, end)) };
+    const acc = extendAll(messageSeed(this.lane), this.leaves.slice(0, Number(toSeq)));
+    return headEvidence(toSeq, acc, this.leaves.slice(Number(toSeq)));
   }
 
   /**
-   * Builds the `ISlashing.ResultEvidence` for `ackSeq`. Returns undefined if the inbox has not received any message
+   * Builds the `ISlashing.ResultEvidence` for `ackSeq`. It is empty if the inbox has not received any message
    * after `ackSeq`.
    */
   result(ackSeq: bigint) {
     const { lane, records } = this;
     const at = records.findIndex(({ last }) => last > ackSeq);
-    const next = records[at];
-    if (next === undefined) return undefined;
-    const checkpoint = ackSeq / CHECKPOINT_INTERVAL + 1n;
-    const end = records.findIndex(({ last }) => last >= checkpoint * CHECKPOINT_INTERVAL);
+    if (at < 0) return NO_EVIDENCE;
     const seed = resultSeed({
       ...{ sourceChainId: lane.targetChainId, sourceGateway: lane.targetGateway },
       ...{ targetChainId: lane.sourceChainId, targetGateway: lane.sourceGateway },
     });
-    return {
-      resAcc: extendAll(seed, records.slice(0, at).map(resultLeaf)),
-      next: encodeResult(next),
-      leavesAfter: concat(records.slice(at + 1, end < 0 ? undefined : end + 1).map(resultLeaf)),
-      checkpoint: end < 0 ? 0n : checkpoint,
-    };
+    return resultEvidence(ackSeq, extendAll(seed, records.slice(0, at).map(resultLeaf)), records.slice(at));
   }
 }

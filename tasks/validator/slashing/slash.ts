@@ -2,6 +2,7 @@ import type { BaseContract } from "ethers";
 import { task } from "hardhat/config";
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { Target } from "../../../protocol/crosschain/header";
+import { encodeProof, type Proof } from "../../../relayer/evidence/proofs";
 import { openDeployment } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
@@ -9,7 +10,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { rehearse, submit } from "../../transactions/submit";
 import { STATUS, openRegistry } from "../registry";
 import { LaneHistory } from "./laneHistory";
-import { proofsOf, type Proof } from "./proofs";
+import { proofsOf } from "./proofs";
 import { readStatements, type EvidenceArgs } from "./statements";
 
 withCommonParams(
@@ -21,8 +22,8 @@ withCommonParams(
   )
   .addOptionalParam(
     "file",
-    "File with one piece of evidence per line: a logged equivocation, a response from /attestations or " +
-      "/rollup/certificates, or hex calldata",
+    "File with one piece of evidence per line: the output of `relayer evidence`, a response from " +
+      "/attestations, /rotations or /rollup/certificates, or hex calldata",
   )
   .addOptionalParam("chain", "ID of the chain on which the transaction or call was made (default: this chain)")
   .addOptionalParam("rpc", "Network name or RPC URL of that chain (default: its configured network)")
@@ -80,9 +81,10 @@ async function slash(
 ): Promise<string | undefined> {
   const { address: from } = await session.signer();
   const reasons = new Map<string, string>();
-  for await (const [name, ...values] of proofs) {
-    const contract = (name === "proveInvalidCertificate" ? rollup?.certificateSlashing : slashing) as BaseContract;
-    const call = { to: await contract.getAddress(), data: contract.interface.encodeFunctionData(name, values) };
+  for await (const proof of proofs) {
+    const [[name], { contract, data }] = [proof, encodeProof(proof)];
+    const recipient = (contract === "slashing" ? slashing : rollup?.certificateSlashing) as BaseContract;
+    const call = { to: await recipient.getAddress(), data };
     try {
       await rehearse(session, from, call);
     } catch (error) {

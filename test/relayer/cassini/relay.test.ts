@@ -7,6 +7,7 @@ import type { CassiniChain, CassiniOptions } from "../../../relayer/cassini/cass
 import { orAborted } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { AttestationPeer } from "../../../runtime/ports";
+import { signDigest } from "../../support/contracts/crosschain";
 import { FAILING, FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
 import { Operator, StorePeer, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
 
@@ -337,16 +338,37 @@ describe("runCassini over two model chains", () => {
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });
 
-  it("keeps both signatures of an equivocation, and reports it", async () => {
+  it("keeps a signature of its own key that a peer knows and that conflicts with its database", async () => {
+    const [alice] = operators as [Operator];
+    const [header, target] = [here.headerAt(here.head), targetOf(THERE)];
+    const { attestations, evidence } = await alice.open();
+    await attestations.sign(THERE, header, alice.signer);
+    const twin = { ...header, sourceBlock: header.sourceBlock + 1n, acc: `0x${"11".repeat(32)}` };
+    const signature = signDigest(walletOf("alice"), headerDigest(twin, target));
+    const stolen = { header: twin, target, signer: alice.signer.address, signature };
+    const witness: AttestationPeer = {
+      publicUrl: "witness",
+      attestations: async ({ signer, source, after }) =>
+        signer !== undefined && source === twin.source && after < twin.sourceBlock ? [stolen] : [],
+      rotations: async () => [],
+    };
+    await start(alice, {}, [witness]);
+    await untilTrue(() => alice.events.some((event) => event.kind === "recovering" && event.lane === THERE));
+    await evidence.markSeen(0n);
+    expect(await evidence.candidates(stolen.signer, 0n)).to.deep.equal([stolen]);
+  });
+
+  it("keeps the signatures of an equivocation, even if a header conflicts with several earlier ones", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
     const header = here.headerAt(here.head);
-    const twin = { ...header, acc: `0x${"11".repeat(32)}` };
+    const later = { ...header, sourceBlock: header.sourceBlock + 1n };
+    const twin = { ...header, sourceBlock: header.sourceBlock + 2n, acc: `0x${"11".repeat(32)}` };
     const mallory = attestationSigner("dave");
     const target = targetOf(THERE);
-    // Both come in one answer, and never again.
-    const unsaid = [header, twin];
+    // All come in one answer, and never again.
+    const unsaid = [header, later, twin];
     const peer = peerThatSays("mallory", () => unsaid.splice(0).map(signedBy));
     const signedBy = (content: Header) => ({
       header: content,
@@ -355,14 +377,11 @@ describe("runCassini over two model chains", () => {
       signature: mallory.signHeader(content, target),
     });
     await start(alice, {}, [peer]);
-    await untilTrue(() => alice.count("equivocation") > 0);
-    const reported = alice.events.find((event) => event.kind === "equivocation");
-    expect(reported?.attestations).to.have.deep.members([signedBy(header), signedBy(twin)]);
+    await untilTrue(() => alice.count("collected") > 0);
     const kept = await alice.store.attestations.bySigner(THERE, mallory.address, -1n, 10);
-    expect(kept.map((attestation) => headerDigest(attestation.header, target))).to.have.members([
-      headerDigest(header, target),
-      headerDigest(twin, target),
-    ]);
+    expect(kept.map((attestation) => headerDigest(attestation.header, target))).to.have.members(
+      [header, later, twin].map((each) => headerDigest(each, target)),
+    );
   });
 
   it("counts peers that give wrong signatures and keeps nothing of theirs [CASSINI-7]", async () => {

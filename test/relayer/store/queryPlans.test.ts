@@ -50,6 +50,12 @@ describe("the store's frequent queries", () => {
     expect(steps.filter((step) => WHOLE_HISTORY.test(step) && !SHORT.test(step))).to.deep.equal([]);
   });
 
+  it("read only unverified headers when searching for misbehavior", async () => {
+    const steps = await plansOf(({ unverifiedHeaders }) => unverifiedHeaders.signatures(LANE, 0, 1));
+    expect(steps.join()).to.contain("headers_unverified");
+    expect(steps.filter((step) => WHOLE_HISTORY.test(step) && !step.includes("headers_unverified"))).to.deep.equal([]);
+  });
+
   it("read only the signatures of the signer that a stranger names", async () => {
     const steps = await plansOf(({ attestations }) => attestations.bySigner(LANE, address, 0n, 1));
     expect(steps.join()).to.contain("(lane=? AND signer=? AND source_block>?)");

@@ -26,6 +26,7 @@ import type { ChainLog } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { until } from "../../support/scenes/operators";
+import { shouldKeepEvidence } from "./evidenceStore";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
 import { LANE, headerAt, messagesUpTo, resultAt, testSigner } from "../../support/store/storeSamples";
@@ -89,6 +90,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
   });
 
   shouldKeepARollup(() => store, open);
+  shouldKeepEvidence(() => store, open);
   shouldLeaseAccounts(() => store, open);
 
   describe("migrations", () => {
