@@ -325,6 +325,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     const config = resolveConfig(
       {
         ...{ operator: name, send: true, sender: given.sender, store, peers: file.peers, logLevel: file.logLevel },
+        submitEvidence: false,
         roles: { ...NO_ROLES, sequencer: name === "sequencer", challenger: name === "sponsor" },
         chains: file.chains.slice(0, 1),
         rollup: { ...rollup.parse({}), pollMs: file.pollMs, directory: join(directory, name, "state"), sequencer },

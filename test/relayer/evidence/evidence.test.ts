@@ -10,7 +10,7 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import type { Header, Target } from "../../../protocol/crosschain/header";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { describeEvidence, exportEvidence } from "../../../relayer/app/status/evidenceStatus";
-import { RETENTION_MS } from "../../../relayer/evidence/examiner";
+import { MARGIN_SECONDS, RETENTION_MS } from "../../../relayer/evidence/examiner";
 import { TURN_MS } from "../../../relayer/evidence/reporter";
 import type { Content } from "../../../relayer/store/statement";
 import { RemoteChain, proveQuorum, sendBurst, signRotation } from "../../support/contracts/crosschain";
@@ -258,7 +258,11 @@ describe("A relayer that sees a validator misbehave", () => {
         const proof = proveQuorum(attesters(), await lane.rollup.certificateDigest(hash, batch.number, 1));
         await lane.rollup.certify(batch, 1, proof.signers, proof.signatures);
       }
-      expect(await relayer.detect()).to.deep.equal([]);
+      await relayer.scan();
+      // Backdate the candidates, because the challenge period is too short to wait for the margin.
+      await relayer.store.evidence.markSeen(BigInt(await time.latest()) - MARGIN_SECONDS);
+      await relayer.run("evidence examiner");
+      expect(await statuses(relayer)).to.deep.equal([]);
       const { db } = relayer.store.engine;
       expect(await db.selectFrom("evidence_candidates").select("signer").execute()).to.have.length(3);
       await relayer.start({ submitEvidence: true });
@@ -403,6 +407,7 @@ describe("A relayer that sees a validator misbehave", () => {
     serve(OFFENDER, outbound(header, {}));
     expect(await relayer.detect()).to.deep.equal(["false_messages"]);
     await sendBurst(lane.gateway, 1);
+    await relayer.watch();
     await relayer.examine();
     expect(await statuses(relayer)).to.deep.equal(["expired"]);
     serve(OFFENDER, rotation(REMOTE));

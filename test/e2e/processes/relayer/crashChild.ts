@@ -73,6 +73,8 @@ class Fuse {
       channels: this.around(all.channels),
       rollup: this.around(all.rollup),
       followedEpochs: this.around(all.followedEpochs),
+      unverifiedHeaders: this.around(all.unverifiedHeaders),
+      evidence: this.around(all.evidence),
     };
   }
 

@@ -25,7 +25,11 @@ describe("relayer status about its own validator", () => {
     await endpoint.stop();
   });
 
-  async function lineOf({ deploymentFile }: Deployment, { privateKey, address } = attesters()[0]!) {
+  async function lineOf(
+    { deploymentFile }: Deployment,
+    { privateKey, address } = attesters()[0]!,
+    subject = "home: this validator",
+  ) {
     const folder = temporaryFolder("membership-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deploymentFile));
     const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
@@ -33,7 +37,7 @@ describe("relayer status about its own validator", () => {
     const accounts = { signer: address, sender: undefined };
     const { signal } = new AbortController();
     const lines = await describeStatus(parseConfig(stringify(file), folder), store, accounts, signal);
-    return lines.find((line) => line.includes("home: this validator"));
+    return lines.find((line) => line.includes(subject));
   }
 
   it("reports an inactive validator as a problem, with its deadline, while its key is still in the set", async () => {
@@ -45,6 +49,16 @@ describe("relayer status about its own validator", () => {
     expect(await lineOf(deployment))
       .to.match(/^! .*validator:unjail/)
       .and.contain(isoTime(await registry.closableAt(operator)));
+  });
+
+  it("reports open evidence against its own validator as a problem", async () => {
+    const deployment = await loadFixture(deployRunningHome);
+    const validator = await (await parts()).operators[0]!.getAddress();
+    const evidence = { validator, offense: "false_rotation", statements: [], excerpt: undefined };
+    await store.evidence.add({ ...evidence, isOwn: true, foundAt: 0 });
+    expect(await lineOf(deployment, undefined, `own validator ${validator}`)).to.match(/^! /);
+    await store.evidence.close(validator, "slashed", 0);
+    expect(await lineOf(deployment, undefined, `own validator ${validator}`)).to.equal(undefined);
   });
 
   it("reports a signing key that no validator has registered", async () => {
