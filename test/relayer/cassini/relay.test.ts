@@ -340,6 +340,7 @@ describe("runCassini over two model chains", () => {
 
   it("keeps a signature of its own key that a peer knows and that conflicts with its database", async () => {
     const [alice] = operators as [Operator];
+    here.settle();
     const [header, target] = [here.headerAt(here.head), targetOf(THERE)];
     const { attestations, evidence } = await alice.open();
     await attestations.sign(THERE, header, alice.signer);

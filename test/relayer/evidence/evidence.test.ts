@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadFixture, mine, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { id, toBeHex, toQuantity, type Wallet } from "ethers";
+import { id, toBeHex, type Wallet } from "ethers";
 import { ethers, network } from "hardhat";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
@@ -81,6 +81,19 @@ describe("A relayer that sees a validator misbehave", () => {
   const statuses = async ({ store }: TestRelayer) => (await store.evidence.all()).map(({ status }) => status);
   const gauge = async ({ metrics }: TestRelayer) =>
     (await metrics.evidenceOpen.get()).values.map(({ labels, value }) => ({ ...labels, value }));
+
+  /** Starts an RPC endpoint whose newest block can be held back. `stall` returns the number of that block. */
+  async function laggingEndpoint() {
+    let newest: { readonly number: string } | undefined;
+    const { url } = await scene.startEndpoint((method, result, [tag]) =>
+      method === "eth_getBlockByNumber" && tag === "latest" ? (newest ?? result) : result,
+    );
+    const stall = async (): Promise<bigint> => {
+      newest = (await network.provider.send("eth_getBlockByNumber", ["latest", false])) as { readonly number: string };
+      return BigInt(newest.number);
+    };
+    return { url, stall, resume: () => void (newest = undefined) };
+  }
 
   /** Posts an invalid batch and a descendant. `refute` rolls both back. */
   async function invalidBatches() {
@@ -274,11 +287,8 @@ describe("A relayer that sees a validator misbehave", () => {
 
   describe("does not accuse an honest validator [EVIDENCE-2]", () => {
     it("whose signatures are ahead of its own view of the chain", async () => {
-      let frozen: unknown = await network.provider.send("eth_getBlockByNumber", ["latest", false]);
-      const { number } = frozen as { readonly number: string };
-      const lagging = await scene.startEndpoint((method, result, [tag]) =>
-        method === "eth_getBlockByNumber" && tag === "latest" ? (frozen ?? result) : result,
-      );
+      const lagging = await laggingEndpoint();
+      const number = await lagging.stall();
       const relayer = await scene.startRelayer({ submitEvidence: true, rpcUrls: [lagging.url] });
       const registry = lane.deployment.validatorRegistry!;
       await scene.pass(await registry.RENEW_AFTER());
@@ -293,9 +303,9 @@ describe("A relayer that sees a validator misbehave", () => {
       serve(THIRD, certificate(batch.hash, 3n));
 
       expect(await relayer.detect()).to.deep.equal([]);
-      expect(toQuantity((await relayer.store.evidence.cursor(HOME))!)).to.equal(number);
+      expect(await relayer.store.evidence.cursor(HOME)).to.equal(number);
       expect(await relayer.store.evidence.signersToCheck(2n ** 62n, 2n ** 62n)).to.have.length(3);
-      frozen = undefined;
+      lagging.resume();
       await relayer.examine();
       expect(await statuses(relayer)).to.deep.equal([]);
     });
@@ -370,13 +380,10 @@ describe("A relayer that sees a validator misbehave", () => {
     });
 
     it("sends nothing if the simulation shows a slash that is not final yet", async () => {
-      let frozen: unknown;
-      const lagging = await scene.startEndpoint((method, result, [tag]) =>
-        method === "eth_getBlockByNumber" && tag === "latest" ? (frozen ?? result) : result,
-      );
+      const lagging = await laggingEndpoint();
       const relayer = await scene.startRelayer({ submitEvidence: true, rpcUrls: [lagging.url] });
       await relayer.detect();
-      frozen = await network.provider.send("eth_getBlockByNumber", ["latest", false]);
+      await lagging.stall();
       await submitByHand(exportEvidence(await relayer.store.evidence.all(), false));
       const sent = await sentBy(9);
       await report(relayer);
