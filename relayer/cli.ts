@@ -5,6 +5,7 @@ import { withInitOptions, type InitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
+import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
 
@@ -188,5 +189,9 @@ withConfig(
 ).action(async (words: readonly string[], options: { readonly config: string }) =>
   exit(await inspect(configOf(options), words)),
 );
+addBackupCommands(program, {
+  name: "relayer",
+  plan: async (config) => (await import("./app/relayerData")).relayerBackupPlan(config, process.env),
+});
 program.addCommand(keysCommand());
 runCommand(program);

@@ -4,6 +4,7 @@ import { RelayerError } from "./errors";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";
+import { BUILD, VERSION_TEXT } from "./version";
 
 /** Longest time for a shutdown. */
 const DRAIN_MS = 15_000;
@@ -16,6 +17,8 @@ export async function serve(
   const { createLog } = await import("./log/log");
   const output = standardOutput();
   const log = createLog(options, output);
+  // The first line identifies the build, even if the configured level hides other information.
+  log.child({}, { level: "info" }).info({ ...BUILD, node: process.versions.node }, "starting");
   output.onRead((dropped) => log.warn({ dropped }, "log lines dropped because the output was not being read"));
   try {
     const { parts, closables } = await start(log, output);
@@ -31,6 +34,7 @@ export async function serve(
  */
 export function runCommand(program: Command): void {
   program
+    .version(VERSION_TEXT)
     .parseAsync(process.argv)
     .catch((error: unknown) => {
       const known = error instanceof RelayerError;

@@ -1,5 +1,6 @@
 import { Command } from "commander";
 import { withInitOptions } from "../relayer/app/init/initOptions";
+import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
 import { systemClock } from "../runtime/systemClock";
@@ -74,6 +75,12 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
 add("status", "show the health of the services, the rollup and the validator quorum", async (site) => {
   const findings = await (await import("./supervisor/siteFindings")).statusFindings(site, signal);
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
+});
+
+addBackupCommands(program, {
+  name: "site",
+  plan: async (config) => (await import("./supervisor/siteData")).siteBackupPlan(loadSiteConfig(config, process.env)),
+  restored: async (config) => (await import("./supervisor/siteData")).finishSiteRestore(config),
 });
 
 program

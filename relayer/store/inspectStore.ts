@@ -3,7 +3,8 @@ import { dirname } from "node:path";
 import { sql } from "kysely";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { requireUsable } from "../../runtime/files/unusableFile";
-import { requireVersion, storeVersion } from "./migrate";
+import { schemaVersion } from "../../runtime/sql/migrate";
+import { STORE_SCHEMA } from "./storeSchema";
 import { MIGRATIONS } from "./migrations";
 import type { StoreEngine } from "./schema";
 import { openPostgres } from "../../runtime/sql/postgres";
@@ -31,8 +32,7 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
         if (!(error instanceof RolledBack)) throw error;
       });
     }
-    const version = await storeVersion(engine);
-    if (version > MIGRATIONS.length) await requireVersion(engine);
+    const version = await schemaVersion(engine, STORE_SCHEMA);
     return version === MIGRATIONS.length
       ? `version ${version}`
       : `version ${version}, will be migrated to version ${MIGRATIONS.length} when the relayer starts`;

@@ -1,8 +1,4 @@
-export interface Migration {
-  readonly name: string;
-  /** One statement each, valid on SQLite and PostgreSQL. */
-  readonly statements: readonly string[];
-}
+import type { Migration } from "../../runtime/sql/migrate";
 
 /**
  * All schema migrations, in order. Never edit a released migration, because a database at version n has already applied

@@ -9,7 +9,8 @@ import { DeliveryRepository } from "./repositories/deliveryRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
-import { migrate, requireVersion, storeVersion } from "./migrate";
+import { migrate, schemaVersion } from "../../runtime/sql/migrate";
+import { STORE_SCHEMA, requireVersion } from "./storeSchema";
 import { openPostgres } from "../../runtime/sql/postgres";
 import { Layer2Repository } from "./repositories/layer2Repository";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
@@ -51,7 +52,7 @@ export class Repositories {
 
 async function migrated(engine: StoreEngine): Promise<StoreEngine> {
   try {
-    await migrate(engine);
+    await migrate(engine, STORE_SCHEMA);
     return engine;
   } catch (error) {
     await engine.close();
@@ -81,20 +82,19 @@ export class Store extends Repositories {
     limits: { readonly queryTimeoutMs?: number } = {},
   ): Promise<Store> {
     if ("sqlite" in location) return openFile(location.sqlite);
-    await (await migrated(openPostgres(location.postgres, onIdleError, { queryTimeoutMs: 0 }))).close();
-    return new Store(openPostgres(location.postgres, onIdleError, limits));
+    return new Store(await migrated(openPostgres(location.postgres, onIdleError, limits)));
   }
 
   /**
    * Opens the store read-only, for commands that display it. A store that does not exist yet reads as empty. Throws
-   * STORE_INCOMPATIBLE if it has another version.
+   * DATA_TOO_NEW or STORE_INCOMPATIBLE if it has another version.
    */
   static async openReadOnly(location: StoreLocation): Promise<Store> {
     if ("sqlite" in location && !existsSync(location.sqlite)) return openFile(":memory:");
     const engine: StoreEngine =
       "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
     try {
-      if ((await storeVersion(engine)) > 0) {
+      if ((await schemaVersion(engine, STORE_SCHEMA)) > 0) {
         await requireVersion(engine);
         return new Store(engine);
       }

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Counter, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import { withBuildInfo } from "./buildInfo";
 
 /** Buckets of request latency, in seconds. */
 const LATENCY_BUCKETS = [0.005, 0.025, 0.1, 0.25, 1, 2.5, 10];
@@ -43,7 +44,7 @@ export class HttpMetrics {
  * route responds only to direct requests from this machine, because the same port may be open to the public.
  */
 export function serveMetrics(app: FastifyInstance): void {
-  const metrics = new HttpMetrics();
+  const metrics = new HttpMetrics(withBuildInfo());
   const { registry } = metrics;
   let hasProcessMetrics = false;
   metrics.observe(app);

@@ -1,5 +1,6 @@
-import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import { Counter, Gauge, Histogram, collectDefaultMetrics } from "prom-client";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { withBuildInfo } from "./buildInfo";
 import { HttpMetrics } from "./httpMetrics";
 
 /** Label of a lane's direction. */
@@ -10,7 +11,7 @@ const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
 
 /** All metrics of a process, in one registry. */
 export class Metrics {
-  readonly registry = new Registry();
+  readonly registry = withBuildInfo();
   readonly http = new HttpMetrics(this.registry);
 
   readonly headersSigned = this.counter("headers_signed_total", "Headers signed by this operator", ["lane"]);

@@ -64,6 +64,7 @@ export function openPostgres<Tables>(
     kind: "postgres",
     db,
     notifier,
+    withoutTimeout: () => openPostgres(url, onError, { ...limits, queryTimeoutMs: 0 }),
     close: async () => {
       await notifier.close();
       await db.destroy();

@@ -9,6 +9,8 @@ export interface SqlEngine<Tables = unknown> {
   readonly db: Kysely<Tables>;
   /** Sends notifications between processes. Notifications may be lost, so they serve only to reduce latency. */
   readonly notifier?: SqlNotifier;
+  /** Opens separate connections whose statements never time out. Absent if this engine's statements do not either. */
+  withoutTimeout?(): SqlEngine<Tables>;
   close(): Promise<void>;
 }
 

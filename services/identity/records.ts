@@ -2,7 +2,7 @@ import { generateKeyPair, randomBytes, type JsonWebKey } from "node:crypto";
 import { promisify } from "node:util";
 import type { Kysely } from "kysely";
 import type { Clock } from "../../runtime/ports";
-import { createMissing } from "../../runtime/sql/openEngine";
+import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
 /** Maximum number of writers (hashed IP addresses) whose audit log entries are trimmed in one sweep. */
@@ -33,6 +33,15 @@ const STATEMENTS = [
   "create index if not exists identity_writer on identity_records (kind, writer, expires)",
 ];
 
+export const IDENTITY_SCHEMA: StoreSchema = {
+  title: "The identity service's database",
+  versionTable: "identity_schema_version",
+  migrations: [
+    // The first migration also adopts tables that were created before this store had a version.
+    { name: "1.0", statements: STATEMENTS },
+  ],
+};
+
 export interface Secrets {
   /** Key of all HMACs, in hex. */
   readonly mac: string;
@@ -41,11 +50,11 @@ export interface Secrets {
 }
 
 /**
- * Creates the tables and the secrets if they do not exist. Processes that do this concurrently all get the same
- * secrets.
+ * Migrates the tables, and creates the secrets if they do not exist. Processes that do this concurrently all get the
+ * same secrets.
  */
 export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Secrets> {
-  await createMissing(engine, STATEMENTS);
+  await migrate(engine, IDENTITY_SCHEMA);
   const stored = engine.db.selectFrom("identity_secrets").select("secrets");
   if ((await stored.executeTakeFirst()) === undefined) {
     const { privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: 2_048 });

@@ -56,3 +56,6 @@ export interface IndexerConfig
   /** Folder for layer 2's re-executed state. */
   readonly directory: string;
 }
+
+/** Name of the database in `directory` that stores the L1 queue entries for the replica. */
+export const QUEUE_FILE = "queue.sqlite";

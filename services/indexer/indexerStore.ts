@@ -1,16 +1,12 @@
 import { CompiledQuery, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
+import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Entities } from "./entities";
 
-/**
- * Schema version of the tables and entities. When it changes, the database has to be rebuilt from the chains, because
- * there are no migrations.
- */
-const VERSION = 9;
 /** ID of the PostgreSQL advisory lock that serializes writers. The value is arbitrary. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
@@ -18,7 +14,7 @@ const ROWS_AT_ONCE = 500;
 /** SQL condition that matches the keys of layer 2 events. See `eventKey` for the key format. */
 const OF_LAYER2 = `substr(key, 10, 2) = '${sortable(LAYER2_POSITION, 2)}'`;
 
-/** The database schema. Values that queries filter on have their own columns, and the rest is JSON in `body`. */
+/** The tables of the first migration. Values that queries filter on have their own columns, and the rest is JSON in `body`. */
 const TABLES = `
   create table indexer_entities (kind text, id text, body text, primary key (kind, id));
   create table indexer_events (key text primary key, chain bigint, name text, hash text, body text);
@@ -61,6 +57,24 @@ const TABLES = `
   create index indexer_proposals_key on indexer_proposals (key);
   create index indexer_proposals_expiry on indexer_proposals (expires_at)`;
 
+/** Returns the indexer's schema. A change to the tables, or to the JSON that they hold, needs a new migration. */
+export function indexerSchema(kind: SqlEngine["kind"]): StoreSchema {
+  // Range queries on IDs need byte order, regardless of the server's locale.
+  const tables =
+    kind === "postgres" ? TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "") : TABLES;
+  // The first migration also adopts tables from before there were migrations, whose identity starts with a number.
+  const statements = [
+    ...tables.replace(/create (table|index|unique index)/g, "$& if not exists").split(";"),
+    "create table if not exists indexer_identity (body text)",
+    "update indexer_identity set body = substr(body, 3) where body like '9 %'",
+  ];
+  return {
+    title: "The indexer's database",
+    versionTable: "indexer_schema_version",
+    migrations: [{ name: "1.0", statements }],
+  };
+}
+
 export interface Rows {
   entities: [kind: string, id: string, body: string];
   events: [key: string, chain: number, name: string, hash: string, body: string];
@@ -94,8 +108,8 @@ export class IndexerStore {
   ) {}
 
   /**
-   * Opens or creates the database. Throws STORE_INCOMPATIBLE if it was created for a different `identity` or schema
-   * version.
+   * Opens or creates the database, and migrates it. Throws STORE_INCOMPATIBLE if it was created for a different
+   * `identity`, and DATA_TOO_NEW if a newer program has migrated it.
    */
   static async open(
     location: StoreLocation,
@@ -105,7 +119,8 @@ export class IndexerStore {
     let store: IndexerStore | undefined;
     try {
       store = new IndexerStore(openEngine(location, onIdleError));
-      await store.write((inner) => inner.prepare(`${VERSION} ${identity}`));
+      await migrate(store.engine, indexerSchema(store.engine.kind));
+      await store.write((inner) => inner.claim(identity));
       return store;
     } catch (error) {
       await store?.close();
@@ -226,20 +241,16 @@ export class IndexerStore {
     return rows.map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]] as const);
   }
 
-  private async prepare(identity: string): Promise<void> {
-    await this.query("create table if not exists indexer_identity (body text)");
+  /** Records which chains and contracts the database indexes, or throws if it already indexes others. */
+  private async claim(identity: string): Promise<void> {
     const [known] = await this.query<{ body: string }>("select body from indexer_identity");
     if (known?.body === identity) return;
     if (known !== undefined) {
       const message =
-        "The indexer's database was created for other chains, other contracts or another version. " +
+        "The indexer's database was created for other chains or other contracts. " +
         "Configure an empty database, and the indexer will rebuild it from the chains.";
       throw new RelayerError("STORE_INCOMPATIBLE", message);
     }
-    // Range queries on IDs need byte order, regardless of the server's locale.
-    const inPostgres = TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "");
-    for (const statement of (this.engine.kind === "postgres" ? inPostgres : TABLES).split(";"))
-      await this.query(statement);
     await this.query("insert into indexer_identity values (?)", [identity]);
   }
 }

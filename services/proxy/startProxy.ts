@@ -4,6 +4,7 @@ import { listen } from "../../runtime/http/listen";
 import { loadTokenSecret } from "../../runtime/http/tokens";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
+import { withBuildInfo } from "../../runtime/metrics/buildInfo";
 import type { Clock } from "../../runtime/ports";
 import { needsRenewal, obtainCertificate, readCertificate, type Certificate } from "./certificates";
 import { Haproxy } from "./haproxy";
@@ -93,7 +94,7 @@ class ReverseProxy {
 
   async metrics(): Promise<string> {
     this.own.expiry.set(this.served === undefined ? 0 : Date.parse(this.served.leaf.validTo) / 1_000);
-    return `${await this.own.registry.metrics()}${(await this.haproxy?.metrics()) ?? ""}`;
+    return (await Promise.all([withBuildInfo(), this.own.registry, this.haproxy].map((each) => each?.metrics()))).join("");
   }
 
   /** Obtains a certificate if one is due, and serves the certificate file if it has changed. */

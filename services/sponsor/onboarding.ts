@@ -5,6 +5,7 @@ import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVaul
 import { CLIENT_TOKEN_SECONDS } from "../../protocol/api/tokens";
 import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
+import { restorePoint } from "../../runtime/backup/restoreMarker";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
@@ -49,6 +50,7 @@ export class Onboarding {
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private waiting = 0;
+  private restored: Promise<bigint | undefined> | undefined;
   /**
    * Day of the last refill deposit, and the monotonic time at which to check that deposit once more, because a reorg
    * may have dropped it.
@@ -103,9 +105,11 @@ export class Onboarding {
     if (!this.hasGifts) throw new HttpError(409, "NO_GIFT", "Only test networks have gifts.");
     const isNeeded: Grant["isNeeded"] = async (held) => {
       if (held !== undefined && held.amount >= (config.stake > 0n ? config.stake : amount)) return false;
-      if (!(await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst()))
-        return true;
-      throw new HttpError(409, "NO_GIFT", "This player has already received a gift.");
+      if (await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst())
+        throw new HttpError(409, "NO_GIFT", "This player has already received a gift.");
+      if (await this.mayHaveSpentGift(owner))
+        throw new HttpError(409, "NO_GIFT", "This player may already have received a gift. Use a new account.");
+      return true;
     };
     if (!(await this.grant(owner, client, { purpose: "gifts", amount, charge: config.gift, isNeeded })))
       throw new HttpError(409, "ALREADY_FUNDED", "This player's balance already covers a wager.");
@@ -123,6 +127,7 @@ export class Onboarding {
     const { balance, readAt = -Infinity } = this.purse ?? {};
     const isLow = 2n * (balance?.amount ?? 0n) < this.fullPurse;
     if (isLow || this.deps.clock.monotonic() >= readAt + PURSE_MS) await this.readPurse();
+    await this.restoredAt();
   }
 
   /**
@@ -263,6 +268,27 @@ export class Onboarding {
     );
     if (rejection !== undefined) await budget.refund(purpose, share, gweiOf(charge), day);
     return rejection;
+  }
+
+  /** Returns the number of layer 2 leaves at the first start after the database was restored, if it ever was. */
+  private async restoredAt(): Promise<bigint | undefined> {
+    const { config, sequencer } = this.deps;
+    if (!this.hasGifts || config.restoreMarker === undefined) return undefined;
+    this.restored ??= restorePoint(config.restoreMarker, async () => BigInt((await sequencer.info()).pending.nextLeaf));
+    return this.restored.catch((error: unknown) => {
+      this.restored = undefined;
+      throw error;
+    });
+  }
+
+  /**
+   * A restored database lacks the gifts that were sent after its backup. A player who still has such a gift needs none,
+   * and one who has spent it has signed a transaction with an account from before the restore.
+   */
+  private async mayHaveSpentGift(owner: string): Promise<boolean> {
+    const leaves = await this.restoredAt();
+    if (leaves === undefined) return false;
+    return (await this.deps.sequencer.accountsOf(owner)).some(({ index, nonce }) => index < leaves && nonce > 0n);
   }
 
   private async readPurse(): Promise<Balance | undefined> {

@@ -40,6 +40,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
    */
   readonly relayer: RelayerConfig;
   readonly visitorRpc: VisitorRpcConfig;
+  /** Path of the file that marks a restored database (see `restorePoint`). */
+  readonly restoreMarker: string;
   /** Address of `RollupVault`. */
   readonly vault: string;
   /** Address of `GameQuests`. */

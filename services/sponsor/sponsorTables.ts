@@ -1,5 +1,5 @@
 import type { Kysely } from "kysely";
-import { createMissing } from "../../runtime/sql/openEngine";
+import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
 /** A transaction that is waiting to be forced. There is at most one for each seat or balance. */
@@ -78,14 +78,22 @@ const TABLES = [
     primary key (owner, quest, opening))`,
 ];
 
+export const SPONSOR_SCHEMA: StoreSchema = {
+  title: "The sponsor's database",
+  versionTable: "sponsor_schema_version",
+  migrations: [
+    // The first migration also adopts tables that were created before this store had a version.
+    { name: "1.0", statements: TABLES.map((table) => `create table if not exists ${table}`) },
+  ],
+};
+
 export const GWEI = 10n ** 9n;
 
 /** Rounds wei up to gwei. */
 export const gweiOf = (wei: bigint): bigint => (wei + GWEI - 1n) / GWEI;
 
-/** Creates the tables that are missing. */
+/** Creates or migrates the sponsor's tables. */
 export async function openTables<Others>(engine: SqlEngine<Others>): Promise<SponsorDb> {
-  const statements = TABLES.map((table) => `create table if not exists ${table}`);
-  await createMissing(engine, statements);
+  await migrate(engine, SPONSOR_SCHEMA);
   return engine.db as unknown as SponsorDb;
 }

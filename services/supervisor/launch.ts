@@ -20,7 +20,7 @@ import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { samplesIn } from "../web/gameRoutes";
 import { GAS_PURPOSES } from "../sponsor/budget";
-import type { SiteConfig } from "./siteConfig";
+import { SITE_FILES, type SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
 
 /**
@@ -90,7 +90,7 @@ export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): 
  * that were already sent.
  */
 export async function launch(site: SiteConfig, say: (line: string) => void, signal: AbortSignal): Promise<void> {
-  const store = await Store.open({ sqlite: join(site.directory, "launch.sqlite") });
+  const store = await Store.open({ sqlite: join(site.directory, SITE_FILES.launch) });
   try {
     const senders = [site.sequencer?.sender, site.sponsor.relayer.sender] as KeySource[];
     const [asSequencer, asSponsor] = (await Promise.all(senders.map((key) => sendAs(key, site, store, signal)))) as [

@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path";
 import { configError, parseSettings, readSettings } from "../../runtime/config/settings";
 import { HAPROXY_CONFIG, everyAddress, type AcmeConfig, type ProxyConfig } from "../proxy/proxyConfig";
-import { siteSchema, urlOf } from "./siteConfig";
+import { SITE_FILES, siteSchema, urlOf } from "./siteConfig";
 
 const LOOPBACK = "127.0.0.1";
 
@@ -24,7 +24,7 @@ export function loadProxyConfig(path: string): ProxyConfig {
   const acme: AcmeConfig = {
     domains: [hostname, ...(filesOrigin === undefined ? [] : [new URL(filesOrigin).hostname])],
     ...{ email: proxy.acme.email ?? `hostmaster@${hostname}`, server: proxy.acme.server },
-    ...{ listen: `${LOOPBACK}:${proxy.acme.port}`, directory: join(directory, "proxy") },
+    ...{ listen: `${LOOPBACK}:${proxy.acme.port}`, directory: join(directory, SITE_FILES.proxy) },
   };
   const host = proxy.host ?? everyAddress();
   const [first = addressOf(web.host, web.port), standby] = proxy.sites ?? [];

@@ -9,6 +9,7 @@ import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadCon
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
+import { RESTORE_MARKER } from "../../runtime/backup/restoreMarker";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 import type { KeySource } from "../../runtime/config/keystore";
@@ -25,6 +26,9 @@ import { proxySettings } from "../proxy/proxyConfig";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 import { requireSeparateOrigins } from "./siteOrigins";
+
+/** The entries of a site's directory that belong to no service. `siteData.ts` lists everything that a site stores. */
+export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy: "proxy" } as const;
 
 const LOOPBACK = "127.0.0.1";
 const PORT = "expected a port from 1 to 65535";
@@ -189,6 +193,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       place(4, file.sponsor),
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
+    restoreMarker: join(directory, "sponsor", RESTORE_MARKER),
     vault: chains[0].deploymentFile.contracts.RollupVault?.address as string,
     names: chains[0].deploymentFile.contracts.Names?.address,
     quests: chains[0].deploymentFile.contracts.GameQuests?.address as string,

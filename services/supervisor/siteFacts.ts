@@ -10,7 +10,7 @@ import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
-import type { SiteConfig, SiteGames } from "./siteConfig";
+import { SITE_FILES, type SiteConfig, type SiteGames } from "./siteConfig";
 
 /** Number of games that are read concurrently. */
 const AT_ONCE = 10;
@@ -25,7 +25,7 @@ export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challen
   readonly games: SiteGames;
 }
 
-const fileOf = ({ directory }: SiteConfig): string => join(directory, "facts.json");
+const fileOf = ({ directory }: SiteConfig): string => join(directory, SITE_FILES.facts);
 
 /**
  * Returns the constants that an earlier start saved, if any. Throws CONFIG_INVALID if they belong to a different

@@ -3,6 +3,7 @@ import { createHttpApi } from "../../runtime/http/httpApi";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
+import { withBuildInfo } from "../../runtime/metrics/buildInfo";
 import type { ReadinessReport } from "../../runtime/metrics/readiness";
 import { ServiceProcess, type ProcessDeps } from "./serviceProcess";
 import { servicesOf } from "./services";
@@ -65,7 +66,8 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
       own.ready.set({ service }, Number(ready));
       own.restarts.inc({ service }, restarts);
     }
-    const text = `${await own.registry.metrics()}${mergeMetrics(await Promise.all(asked))}`;
+    const build = ["supervisor", await withBuildInfo().metrics()] as const;
+    const text = `${await own.registry.metrics()}${mergeMetrics([build, ...(await Promise.all(asked))])}`;
     return reply.type(own.registry.contentType).send(text);
   });
   return {

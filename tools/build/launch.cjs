@@ -2,6 +2,7 @@
 // and then runs the program in this same process, so that the program receives signals and owns the exit code.
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
+const { sourceCommit } = require("./sourceCommit.cjs");
 const { TARGETS, ensureBuilt } = require("./targets.cjs");
 
 /** The targets that each command needs. A command's own script is in the first one. */
@@ -22,6 +23,8 @@ async function launch(command, args) {
   if (failure !== undefined) throw failure.reason;
   if (command === "build") return undefined;
   const script = join(results[0].value, `${command}.js`);
+  // The bundles match the working tree at this moment. The program and its child processes report this commit.
+  process.env.SOURCE_COMMIT = sourceCommit(join(__dirname, "../..")) ?? "";
   process.argv = [process.execPath, script, ...args];
   return script;
 }

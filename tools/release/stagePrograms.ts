@@ -1,6 +1,7 @@
 import { cpSync, existsSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { NATIVE_PACKAGES } from "../build/nativePackages";
+import { sourceCommit } from "../build/sourceCommit.cjs";
 import { TARGETS, ensureBuilt } from "../build/targets.cjs";
 import { ROOT, readManifest } from "./manifest";
 
@@ -36,7 +37,7 @@ export async function stagePrograms(folder: string): Promise<void> {
   // The scripts make the commands in the guides and in error messages work in the archive too.
   const scripts = { relayer: "node dist/bin/relayer.js", site: "node dist/bin/site.js" };
   const { name, version, license, engines } = readManifest(ROOT);
-  const manifest = { name, version, private: true, license, engines, scripts };
+  const manifest = { name, version, gitHead: sourceCommit(ROOT), private: true, license, engines, scripts };
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 }
 

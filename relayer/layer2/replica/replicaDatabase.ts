@@ -7,19 +7,33 @@ import { RelayerError } from "../../../runtime/errors";
 import { FileLock } from "../../../runtime/files/fileLock";
 import { unusableFile } from "../../../runtime/files/unusableFile";
 import { toJson } from "../../../runtime/json";
+import { migrateSync, type StoreSchema } from "../../../runtime/sql/migrate";
 import { batchCodec } from "./batchJson";
 import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import type { PageRows } from "./pageCache";
 import type { KnownBatch } from "./knownBatch";
 
-/** The version of the database schema. */
-const VERSION = 1;
-const SCHEMA = `
-  create table state (version integer, chain text, rollup text, proves_final integer) strict;
-  create table pages (id integer primary key, checksum integer, bytes blob) strict;
-  create table batches (number integer primary key, hash text unique, batch text, changes blob) strict;
-`;
+/** The names of the files in a replica's directory. */
+export const REPLICA_FILES = { state: "state.sqlite", lock: "lock.sqlite" } as const;
+
+/** A change to the tables, or to the encoding of pages or batches, needs a new migration. */
+const SCHEMA: Omit<StoreSchema, "title"> = {
+  versionTable: "replica_schema_version",
+  migrations: [
+    {
+      name: "1.0",
+      // These statements also adopt a file from before there were migrations, which has its version in `state`.
+      statements: [
+        "create table if not exists state (version integer, chain text, rollup text, proves_final integer) strict",
+        "alter table state drop column version",
+        "create table if not exists pages (id integer primary key, checksum integer, bytes blob) strict",
+        `create table if not exists batches (number integer primary key, hash text unique, batch text, changes blob)
+          strict`,
+      ],
+    },
+  ],
+};
 const BUSY_TIMEOUT_MS = 50;
 /** Memory of SQLite's own cache, in kibibytes. */
 const CACHE_KIB = 16_384;
@@ -53,7 +67,6 @@ interface PageRow {
 type Statements = Readonly<Record<keyof typeof STATEMENTS, LibsqlDatabase.Statement>>;
 
 interface StateRow {
-  readonly version: number;
   readonly chain: string;
   readonly rollup: string;
   readonly proves_final: number;
@@ -83,11 +96,11 @@ export class ReplicaDatabase implements PageRows {
    * it belongs to a different rollup.
    */
   static open(directory: string, rollup: RollupTarget, checkpoints: OwnCheckpoints): ReplicaDatabase {
-    const lock = FileLock.take(join(directory, "lock.sqlite"), (cause) => {
+    const lock = FileLock.take(join(directory, REPLICA_FILES.lock), (cause) => {
       const message = "Another process is using rollup.directory. Stop it, or give each process its own directory.";
       return new RelayerError("STORE_LOCKED", message, { context: { directory }, cause });
     });
-    const path = join(directory, "state.sqlite");
+    const path = join(directory, REPLICA_FILES.state);
     let database: LibsqlDatabase.Database | undefined;
     try {
       database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
@@ -235,30 +248,24 @@ function close(database: LibsqlDatabase.Database): void {
 }
 
 /**
- * Creates the tables if the file is empty. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, schema
- * version or program.
+ * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup or program, and
+ * DATA_TOO_NEW if a newer version has migrated it.
  */
 function requireState(database: LibsqlDatabase.Database, path: string, { chainId, rollup }: RollupTarget): void {
-  const tables = database.prepare("select name from sqlite_schema where type = 'table'").all();
-  if (tables.length === 0) {
-    database.exec(SCHEMA);
-    database.prepare("insert into state values (?, ?, ?, 0)").run(VERSION, chainId.toString(), rollup);
-    return;
-  }
-  const isState = tables.some((table) => (table as { readonly name: string }).name === "state");
-  const found = isState ? (database.prepare("select * from state").get() as StateRow) : undefined;
-  if (found?.version === VERSION && found.chain === chainId.toString() && found.rollup === rollup) return;
-  const owner =
-    found === undefined
-      ? "another program"
-      : found.version === VERSION
-        ? `the rollup ${found.rollup} on chain ${found.chain}`
-        : "another version of this program";
-  throw new RelayerError(
-    "STORE_INCOMPATIBLE",
-    `${path} belongs to ${owner}. Set rollup.directory to another folder, or delete this one if nothing uses it.`,
-    { context: { path } },
-  );
+  const belongsTo = (owner: string): RelayerError =>
+    new RelayerError(
+      "STORE_INCOMPATIBLE",
+      `${path} belongs to ${owner}. Set rollup.directory to another folder, or delete this one if nothing uses it.`,
+      { context: { path } },
+    );
+  const tables = database.prepare("select name from sqlite_schema where type = 'table'").all() as { name: string }[];
+  if (tables.length > 0 && !tables.some(({ name }) => name === "state" || name === SCHEMA.versionTable))
+    throw belongsTo("another program");
+  migrateSync(database, { ...SCHEMA, title: `The layer 2 state in ${path}` });
+  const found = database.prepare("select * from state").get() as StateRow | undefined;
+  if (found === undefined) database.prepare("insert into state values (?, ?, 0)").run(chainId.toString(), rollup);
+  else if (found.chain !== chainId.toString() || found.rollup !== rollup)
+    throw belongsTo(`the rollup ${found.rollup} on chain ${found.chain}`);
 }
 
 const keyOf = (set: number, number: number): number => set * PAGES_IN_SET + number;

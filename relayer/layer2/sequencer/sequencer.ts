@@ -14,6 +14,7 @@ import type { Priority } from "./batches/workBudget";
 import { RebaseNeeded } from "./batches/batcher";
 import { diagnose } from "./intake/diagnosis";
 import { lockDirectory } from "./storage/directoryLock";
+import { LOANS, readManifest } from "./storage/logManifest";
 import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
 import type { Change } from "./execution/draft";
 import type { BatchHeader, Engine, SealedBatch } from "./execution/engine";
@@ -113,7 +114,7 @@ export class Sequencer {
   ) {
     this.receipts = new Receipts(options.receipts);
     this.mempool = new Mempool<Candidate>(options.mempool);
-    this.shares = new Shares(join(options.directory, "loans"), deps.stakes, deps.clock);
+    this.shares = new Shares(join(options.directory, LOANS), deps.stakes, deps.clock);
     const { receipts, progress, shares } = this;
     const quotas = new Quotas(options.quotas, deps.clock);
     const emit: SequencerDeps["emit"] = (event) => {
@@ -206,6 +207,8 @@ export class Sequencer {
     await mkdir(directory, { recursive: true });
     const lock = lockDirectory(directory);
     try {
+      // The manifest's version also covers the quota delegations, so it is checked before they are read.
+      await readManifest(directory);
       await this.shares.load();
       const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
       await this.repeat("sequencer", (until) => this.runRecovered(until), isFatal, signal);

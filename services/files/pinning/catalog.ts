@@ -2,11 +2,14 @@ import { ZeroAddress } from "ethers";
 import type { GridParcel } from "../../../protocol/api/grid";
 import type { FileId } from "../../../protocol/files/cid";
 import type { Clock } from "../../../runtime/ports";
+import { requireKnownJson } from "../../../runtime/version";
 import type { Bucket } from "../store/bucket";
 import { placeOf, type Bans } from "./bans";
 import type { ChainPort, IndexerPort, Lists, CreationRow } from "./sources";
 
 const STATE = "state/catalog";
+/** Format version of the catalog. It also stands for the layout of the whole bucket. */
+const VERSION = 1;
 /**
  * Time by which the indexer may lag behind the chain. Data that an upload read directly from the chain overrides the
  * indexer's data for this long.
@@ -16,6 +19,7 @@ const LAG_MS = 60_000;
 const PLEDGE_MS = 3_600_000;
 
 interface State extends Lists {
+  readonly version?: number;
   readonly blocked: readonly string[];
   /** COS stake of each account, in wei as a decimal string. */
   readonly pledges: readonly (readonly [string, string])[];
@@ -50,11 +54,14 @@ export class Catalog {
     private readonly changed: () => void,
   ) {}
 
-  /** Loads the saved catalog from the bucket. A corrupt catalog is treated as missing. */
+  /**
+   * Loads the saved catalog from the bucket. A corrupt catalog is treated as missing.
+   * @throws DATA_TOO_NEW if a newer program saved it.
+   */
   async open(): Promise<void> {
-    const text = (await this.ports.bucket.get(STATE))?.toString();
+    const text = await this.stored();
     try {
-      const state = JSON.parse(text ?? "") as State;
+      const state = JSON.parse(text) as State;
       for (const [account, wei] of state.pledges) this.pledges.set(account, { wei: BigInt(wei), at: -Infinity });
       this.bans.block((this.blocked = state.blocked));
       this.take(state);
@@ -90,6 +97,8 @@ export class Catalog {
   async save(): Promise<void> {
     const text = this.text();
     if (!this.isKnown || text === this.saved) return;
+    // Sites can share a bucket, so one that was upgraded earlier may have replaced the catalog since it was opened.
+    await this.stored();
     await this.ports.bucket.put(STATE, Buffer.from(text));
     this.saved = text;
   }
@@ -131,6 +140,13 @@ export class Catalog {
     return file;
   }
 
+  /** Returns the saved catalog's text, which is empty if there is none. Throws DATA_TOO_NEW if its format is newer. */
+  private async stored(): Promise<string> {
+    const text = (await this.ports.bucket.get(STATE))?.toString() ?? "";
+    requireKnownJson("The file server's catalog", text, VERSION);
+    return text;
+  }
+
   private async confirmPledge(account: string): Promise<bigint> {
     const [wei, before] = [await this.ports.chain.pledgeOf(account), this.pledges.get(account)?.wei];
     this.pledges.set(account, { wei, at: this.clock.monotonic() });
@@ -163,6 +179,7 @@ export class Catalog {
 
   private text(): string {
     return JSON.stringify({
+      version: VERSION,
       ...{ parcels: [...this.parcels.values()], creations: [...this.creations.values()], blocked: this.blocked },
       listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
       pledges: [...this.pledges].map(([account, { wei }]) => [account, `${wei}`] as const),

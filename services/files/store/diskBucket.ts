@@ -4,6 +4,9 @@ import { mkdir, readFile, readdir, rename, rm, stat, writeFile } from "node:fs/p
 import { dirname, join } from "node:path";
 import { full, type Bucket } from "./bucket";
 
+/** The subfolder for objects that are still being written. */
+export const PARTIALS = "partial";
+
 function absent(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
 }
@@ -13,7 +16,7 @@ function absent(error: NodeJS.ErrnoException): undefined {
  * directory.
  */
 export function diskBucket(root: string): Bucket {
-  const partials = join(root, "partial");
+  const partials = join(root, PARTIALS);
   rmSync(partials, { recursive: true, force: true });
   mkdirSync(partials, { recursive: true });
   return {

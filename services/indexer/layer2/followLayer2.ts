@@ -10,7 +10,7 @@ import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
 import { recordBatch } from "./batchRecorder";
 import type { ChainSource } from "../chainSource";
-import type { IndexerConfig } from "../indexerConfig";
+import { QUEUE_FILE, type IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
 
 const CACHE_BYTES = 256_000_000;
@@ -36,7 +36,7 @@ export async function followLayer2(
   const crypto = await createLedgerCrypto();
   const file = new ReplicaFile({ directory, rollup, clock, crypto, provesFinal: false, cacheBytes: CACHE_BYTES });
   closables.unshift({ name: "replica", close: () => file.close() });
-  const queue = await Store.open({ sqlite: join(directory, "queue.sqlite") });
+  const queue = await Store.open({ sqlite: join(directory, QUEUE_FILE) });
   const blobProver = new KzgThreads(1);
   closables.unshift({ name: "queue", close: () => queue.close() }, { name: "blobs", close: () => blobProver.close() });
   const runner: RollupRunner = new RollupRunner({

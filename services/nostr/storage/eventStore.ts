@@ -6,7 +6,7 @@ import { tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
 import type { Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
-import { createMissing } from "../../../runtime/sql/openEngine";
+import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
 const DAY_MS = 86_400_000;
@@ -62,6 +62,15 @@ const SCHEMA = [
   "insert into nostr_count values (0, 0) on conflict do nothing",
 ];
 
+export const NOSTR_SCHEMA: StoreSchema = {
+  title: "The chat database",
+  versionTable: "nostr_schema_version",
+  migrations: [
+    // The first migration also adopts tables that were created before this store had a version.
+    { name: "1.0", statements: SCHEMA },
+  ],
+};
+
 type Db = Kysely<EventTables>;
 /**
  * A NIP-01 filter with an optional `before` cursor. If `before` is set, events are paged by order of arrival instead of
@@ -93,7 +102,7 @@ export class EventStore {
   ) {}
 
   static async open(engine: SqlEngine<EventTables>, clock: Pick<Clock, "now">): Promise<EventStore> {
-    await createMissing(engine, SCHEMA);
+    await migrate(engine, NOSTR_SCHEMA);
     return new EventStore(engine.db, clock);
   }
 

@@ -17,8 +17,9 @@ import type { TransactionAttempt, TransactionRequest } from "../../../runtime/tx
 import { RelayerError, isRetriable } from "../../../runtime/errors";
 import type { Schema, StoreEngine } from "../../../relayer/store/schema";
 import { laneId } from "../../../relayer/store/repositories/laneRepository";
-import { migrate, storeVersion } from "../../../relayer/store/migrate";
-import { MIGRATIONS, type Migration } from "../../../relayer/store/migrations";
+import { STORE_SCHEMA } from "../../../relayer/store/storeSchema";
+import { migrate as migrateSchema, schemaVersion, type Migration } from "../../../runtime/sql/migrate";
+import { MIGRATIONS } from "../../../relayer/store/migrations";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
@@ -62,6 +63,8 @@ const attempt = (name: string, nonce: bigint): TransactionAttempt => ({
   maxPriorityFeePerGas: 1n,
   createdAt: 1_700_000_000_001,
 });
+
+const migrate = (engine: StoreEngine, migrations = MIGRATIONS) => migrateSchema(engine, { ...STORE_SCHEMA, migrations });
 
 function openEngine(location: StoreLocation): StoreEngine {
   return "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
@@ -107,12 +110,12 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
         await migrate(engine, [...MIGRATIONS, next]);
       });
       const error = await failure(Store.open(location));
-      expect(error.code).to.equal("STORE_INCOMPATIBLE");
+      expect(error.code).to.equal("DATA_TOO_NEW");
       expect(error.context).to.deep.equal({
-        storeVersion: MIGRATIONS.length + 1,
-        programVersion: MIGRATIONS.length,
+        found: MIGRATIONS.length + 1,
+        supported: MIGRATIONS.length,
       });
-      expect((await failure(store.check())).code).to.equal("STORE_INCOMPATIBLE");
+      expect((await failure(store.check())).code).to.equal("DATA_TOO_NEW");
     });
 
     it("applies only the missing migrations, and keeps the rows", async () => {
@@ -141,7 +144,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
         let failed = false;
         await migrate(engine, [...MIGRATIONS, broken]).catch(() => (failed = true));
         expect(failed).to.equal(true);
-        expect(await storeVersion(engine)).to.equal(MIGRATIONS.length);
+        expect(await schemaVersion(engine, STORE_SCHEMA)).to.equal(MIGRATIONS.length);
         expect((await engine.db.introspection.getTables()).map((table) => table.name)).not.to.include("half");
       });
     });

@@ -3,7 +3,8 @@ import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { RelayerError } from "../../../runtime/errors";
 import { inspectStore } from "../../../relayer/store/inspectStore";
-import { migrate } from "../../../relayer/store/migrate";
+import { STORE_SCHEMA } from "../../../relayer/store/storeSchema";
+import { migrate } from "../../../runtime/sql/migrate";
 import { MIGRATIONS } from "../../../relayer/store/migrations";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import type { Schema } from "../../../relayer/store/schema";
@@ -42,14 +43,14 @@ describe("the files of a SQLite store", () => {
       const folder = temporaryFolder("store-old-");
       const sqlite = join(folder, "relayer.sqlite");
       const engine = openSqlite<Schema>(sqlite);
-      await migrate(engine, [...MIGRATIONS, { name: "of a later program", statements: [] }]);
+      await migrate(engine, { ...STORE_SCHEMA, migrations: [...MIGRATIONS, { name: "of a later program", statements: [] }] });
       await engine.close();
       const before = readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
       expect((await failure(Store.openReadOnly({ sqlite }))).context).to.deep.equal({
-        storeVersion: MIGRATIONS.length + 1,
-        programVersion: MIGRATIONS.length,
+        found: MIGRATIONS.length + 1,
+        supported: MIGRATIONS.length,
       });
-      expect((await failure(inspectStore({ sqlite }))).code).to.equal("STORE_INCOMPATIBLE");
+      expect((await failure(inspectStore({ sqlite }))).code).to.equal("DATA_TOO_NEW");
       expect(readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs])).to.deep.equal(before);
     });
 

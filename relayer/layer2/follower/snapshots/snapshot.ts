@@ -1,4 +1,6 @@
 import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
 import { rename, rm, writeFile } from "node:fs/promises";
 import * as z from "zod";
 import { dirname, join } from "node:path";
@@ -9,13 +11,14 @@ import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import { MAX_STATE_BYTES } from "../../../../protocol/game/gameCall";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
+import { requireKnownFormat } from "../../../../runtime/version";
 import { batchCodec, uint32 } from "../../replica/batchJson";
 import type { KnownBatch } from "../../replica/knownBatch";
 import { MAX_ENTRY_BYTES } from "../nodeMessages";
 
 /*
  * A snapshot of the layer 2 state consists of the following parts, in this order. Integers are big-endian.
- * - The magic bytes.
+ * - The magic bytes, which include the format version. Later formats must start with `COSL2/<version>\n` too.
  * - The header, as a u32 length followed by JSON.
  * - Each leaf in ascending index order, as a u32 index, a u16 length and the leaf's bytes.
  * - Each L1 queue entry, as a u16 length and the entry's bytes.
@@ -25,7 +28,8 @@ import { MAX_ENTRY_BYTES } from "../nodeMessages";
  * leaves are checked against the batch's state root.
  */
 
-const MAGIC = Buffer.from("COSL2/1\n", "latin1");
+const VERSION = 1;
+const MAGIC = Buffer.from(`COSL2/${VERSION}\n`, "latin1");
 const CHECKSUM_BYTES = 32;
 const MAX_HEADER_BYTES = 16_384;
 const WRITE_BYTES = 1_048_576;
@@ -191,6 +195,7 @@ class Pieces {
  * `isTrusted` is called with the header before any leaf is read. It must compare the snapshot's batch with the chain,
  * and throw or return false if the batch is not final. It may also add ledgers to the `ledgers` array.
  * @throws SNAPSHOT_REJECTED if the snapshot is invalid or untrusted. The ledgers are unusable afterwards.
+ * @throws DATA_TOO_NEW if it has a newer format. The ledgers are unchanged in that case.
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
@@ -223,8 +228,18 @@ async function readAll(
   return { ...header, queued };
 }
 
+/** Returns the format version in the first bytes of a snapshot, or 0 if they are not those of a snapshot. */
+const versionIn = (head: Buffer): number => Number(/^COSL2\/(\d+)\n/.exec(head.toString("latin1"))?.[1] ?? 0);
+
+/** Returns true if a newer program wrote a snapshot file. This program must then leave the file alone. */
+export async function isNewerSnapshot(path: string): Promise<boolean> {
+  const head = await buffer(createReadStream(path, { end: MAGIC.length + 3 })).catch(() => Buffer.alloc(0));
+  return versionIn(head) > VERSION;
+}
+
 async function readHeader(input: Pieces): Promise<SnapshotHeader> {
   const head = await input.take(MAGIC.length + 4);
+  requireKnownFormat("The snapshot", versionIn(head), VERSION);
   if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw reject("its format is not supported");
   const length = head.readUInt32BE(MAGIC.length);
   if (length > MAX_HEADER_BYTES) throw reject(`its header has ${length} bytes`);

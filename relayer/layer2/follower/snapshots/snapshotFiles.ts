@@ -6,7 +6,7 @@ import type { RollupConfig } from "../../../config/config";
 import type { EmitRollup } from "../followerEvents";
 import type { Follower } from "../follower";
 import type { QueueReader } from "../queueReader";
-import { writeSnapshot } from "./snapshot";
+import { isNewerSnapshot, writeSnapshot } from "./snapshot";
 
 /**
  * The number of snapshots retained on disk. The previous one is retained because a peer may still be downloading it.
@@ -57,7 +57,7 @@ export class SnapshotFiles {
     if (!known.includes(path)) {
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
-      for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) await rm(old, { force: true });
+      for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) if (!(await isNewerSnapshot(old))) await rm(old, { force: true });
     }
     this.written = final.batch.time;
   }

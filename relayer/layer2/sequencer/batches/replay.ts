@@ -10,7 +10,8 @@ import { Engine, type BatchHeader, type EngineDeps, type Execution, type SealedB
 import { decodeRecord, type LogRecord } from "../storage/logRecord";
 import { nonceOf } from "./pendingState";
 import { readState } from "../storage/stateFile";
-import type { Checkpoint, WriteAheadLog } from "../storage/writeAheadLog";
+import type { Checkpoint } from "../storage/logManifest";
+import type { WriteAheadLog } from "../storage/writeAheadLog";
 
 /**
  * The maximum age of an unposted batch's timestamp, in seconds. Layer 1 accepts up to 15 minutes, and the margin allows

@@ -1,4 +1,6 @@
+import { join } from "node:path";
 import { hexlify } from "ethers";
+import { RESTORE_MARKER, restorePoint } from "../../../../runtime/backup/restoreMarker";
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
@@ -19,7 +21,7 @@ import { encodeRecord } from "../storage/logRecord";
 import { OwnerIndex } from "../execution/ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "../batches/pendingState";
 import type { BatchLimits } from "../batches/batchLimits";
-import type { PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
+import type { ChainHead, PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
 import type { Progress, Receipts } from "../execution/receipts";
 import { LEDGER_REJECTIONS, rejected } from "../rejections";
 import { replay, transactionsBehind, type Replayed } from "../batches/replay";
@@ -107,6 +109,7 @@ export class Recovery {
     const { clock, chain, emit } = deps;
     const began = clock.monotonic();
     const head = await chain.head(signal);
+    const restoredAt = await this.restoredAt(head);
     let log = await WriteAheadLog.open(options.directory, options.scope);
     if (log === undefined) {
       const state = await deps.states.latest(signal);
@@ -138,7 +141,7 @@ export class Recovery {
       };
       if (await isForeign(head)) {
         if (!(await isForeign(settled))) throw notFinal(head.number);
-        return await this.takeOver(log, head.number, head.hash, signal);
+        return await this.takeOver(log, head, restoredAt, signal);
       }
       const recovered = await this.settleIn(log, replayed, sealed, head.number, signal);
       emit({ kind: "recovered", batch: latest, transactions, milliseconds: Math.round(clock.monotonic() - began) });
@@ -270,20 +273,31 @@ export class Recovery {
     return { again: again.length - dropped, dropped };
   }
 
+  /** Returns the Unix time in seconds of the first start after the log was restored from a backup, if it ever was. */
+  private restoredAt(head: ChainHead): Promise<bigint | undefined> {
+    const times = [head.now, head.time, BigInt(Math.floor(this.deps.clock.now() / 1_000))];
+    const latest = times.reduce((a, b) => (a > b ? a : b));
+    return restorePoint(join(this.options.directory, RESTORE_MARKER), async () => latest);
+  }
+
   /**
    * Continues from a posted batch that is not in this log, once the follower has verified that the batch is valid. If
    * this sequencer's own account posted it, a second process may be running, so the operator must confirm by setting
    * `takeOver`.
+   *
+   * A restored log needs no confirmation for a batch that was opened by `restoredAt`, even if it is mined later. Only a
+   * process that is still running can open one after that time.
    */
   private async takeOver(
     log: WriteAheadLog,
-    number: bigint,
-    hash: Uint8Array,
+    { number, hash }: ChainHead,
+    restoredAt: bigint | undefined,
     signal: AbortSignal,
   ): Promise<RecoveredState> {
     const state = await this.deps.states.latest(signal);
     if (state.number !== number) throw retriableError("the latest batch on chain changed while it was read");
-    if (!this.options.takeOver && same(state.poster, this.deps.chain.poster)) throw postedElsewhere(number, hash);
+    const isExpected = this.options.takeOver || (restoredAt !== undefined && state.time <= restoredAt);
+    if (!isExpected && same(state.poster, this.deps.chain.poster)) throw postedElsewhere(number, hash);
     const transactions = await transactionsBehind(state.passed, log, this.deps);
     await log.close();
     const write = await this.createLog(state);

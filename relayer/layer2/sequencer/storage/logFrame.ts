@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { requireKnownFormat } from "../../../../runtime/version";
 
 /**
  * Size of a log file's header.
@@ -23,6 +24,15 @@ export function fileHead(salt: number): Uint8Array {
   view.setUint32(8, salt);
   view.setUint32(12, crc32(head.subarray(0, 12)));
   return head;
+}
+
+/**
+ * Throws DATA_TOO_NEW if a log file's header is intact and has a newer version. Later formats must keep the header's
+ * magic, version and checksum in place, so that a damaged version is not mistaken for a newer one.
+ */
+export function requireKnownLogFile(path: string, head: Buffer): void {
+  if (head.readUInt32BE(0) !== FILE_MAGIC || head.readUInt32BE(12) !== crc32(head.subarray(0, 12))) return;
+  requireKnownFormat(`The sequencer's log file ${path}`, head.readUInt32BE(4), VERSION);
 }
 
 /** Returns the salt from a log file's header, or undefined if the header is invalid. */

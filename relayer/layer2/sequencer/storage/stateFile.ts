@@ -5,6 +5,7 @@ import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../runtime/errors";
 import { TimeSlices } from "../../../../runtime/async/timeSlices";
+import { requireKnownFormat } from "../../../../runtime/version";
 
 /** State after a batch. */
 export interface StoredState {
@@ -13,7 +14,12 @@ export interface StoredState {
   readonly time: bigint;
 }
 
+/**
+ * A file starts with three magic bytes and a byte for its format, and ends with a checksum. Later formats must keep all
+ * three in place. The format's byte is `T` for version 1, and counts up from there.
+ */
 const MAGIC = 0x47_4e_53_54;
+const VERSION = 1;
 const HEAD_BYTES = 72;
 const CHUNK_BYTES = 1 << 20;
 const LEAVES_IN_COMMIT = 4_096;
@@ -62,7 +68,22 @@ function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array>
   yield end;
 }
 
-/** Reads a state. Throws LOG_CORRUPT if the file is damaged or its leaves do not match the root. */
+/**
+ * Throws DATA_TOO_NEW if a state file is intact and has a newer format.
+ * @param head At least the first four bytes of the file. The rest is read only if they indicate a newer format.
+ */
+export async function requireKnownStateFile(path: string, head: Buffer): Promise<void> {
+  const start = head.readUInt32BE(0);
+  if (start >>> 8 !== MAGIC >>> 8 || start <= MAGIC) return;
+  const bytes = await readFile(path);
+  if (crc32(bytes.subarray(0, -4)) !== bytes.readUInt32BE(bytes.length - 4)) return;
+  requireKnownFormat(`The sequencer's checkpoint ${path}`, VERSION + start - MAGIC, VERSION);
+}
+
+/**
+ * Reads a state. Throws LOG_CORRUPT if the file is damaged or its leaves do not match the root, and DATA_TOO_NEW if it
+ * has a newer format.
+ */
 export async function readState(path: string, crypto: LedgerCrypto): Promise<StoredState> {
   const bytes = await readFile(path);
   const corrupt = (): RelayerError =>
@@ -76,6 +97,7 @@ export async function readState(path: string, crypto: LedgerCrypto): Promise<Sto
       },
     );
   const end = bytes.length - 4;
+  if (end >= 4) await requireKnownStateFile(path, bytes);
   if (end < HEAD_BYTES || bytes.readUInt32BE(0) !== MAGIC) throw corrupt();
   if (crc32(bytes.subarray(0, end)) !== bytes.readUInt32BE(end)) throw corrupt();
   const nextLeaf = bytes.readUInt32BE(4);

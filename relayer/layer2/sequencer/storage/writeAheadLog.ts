@@ -1,38 +1,9 @@
 import { randomInt } from "node:crypto";
-import { open, readFile, readdir, rename, unlink, type FileHandle, writeFile } from "node:fs/promises";
+import { open, readFile, readdir, unlink, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
-import * as z from "zod";
 import { RelayerError } from "../../../../runtime/errors";
-import { toJson } from "../../../../runtime/json";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
-import { syncFolder } from "../../../../sdk/store/syncFolder";
-
-/** Stored state after `batch`, from which the log can be replayed. */
-export interface Checkpoint {
-  readonly batch: bigint;
-  readonly file: string;
-  /** Log file whose first record follows the checkpoint. */
-  readonly next: string;
-}
-
-/** Lists the valid files in a log directory. The manifest is replaced atomically. */
-interface Manifest {
-  readonly scope: string;
-  /** Log files, oldest first. The last one is being written to. */
-  readonly files: readonly string[];
-  /** Oldest first. */
-  readonly checkpoints: readonly Checkpoint[];
-}
-
-const MANIFEST = "manifest.json";
-
-const manifestCodec = z.strictObject({
-  scope: z.string(),
-  files: z.array(z.string()).min(1),
-  checkpoints: z
-    .array(z.strictObject({ batch: z.string().transform(BigInt), file: z.string(), next: z.string() }))
-    .min(1),
-});
+import { filesOf, readManifest, writeManifest, type Checkpoint, type Manifest } from "./logManifest";
 
 interface Tail {
   readonly name: string;
@@ -64,16 +35,11 @@ export class WriteAheadLog {
   /**
    * Opens the log in a directory and truncates any partially written data at its end. Returns undefined if the
    * directory has no log yet.
+   * @throws DATA_TOO_NEW, before any change, if a newer program wrote the log.
    */
   static async open(directory: string, scope: string): Promise<WriteAheadLog | undefined> {
-    let text: string;
-    try {
-      text = await readFile(join(directory, MANIFEST), "utf8");
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-      throw error;
-    }
-    const manifest = manifestCodec.parse(JSON.parse(text));
+    const manifest = (await readManifest(directory))?.manifest;
+    if (manifest === undefined) return undefined;
     if (manifest.scope !== scope) {
       throw new RelayerError(
         "LOG_CORRUPT",
@@ -308,18 +274,9 @@ async function readLogFile(
 }
 
 /** Removes log and state files that are not listed in the manifest. */
-async function removeUnnamed(directory: string, { files, checkpoints }: Manifest): Promise<void> {
-  const named = new Set([...files, ...checkpoints.map(({ file }) => file)]);
+async function removeUnnamed(directory: string, manifest: Manifest): Promise<void> {
+  const named = new Set(filesOf(manifest));
   for (const name of await readdir(directory)) {
     if (/^(log|state)-/.test(name) && !named.has(name)) await unlink(join(directory, name)).catch(() => undefined);
   }
-}
-
-async function writeManifest(directory: string, manifest: Manifest): Promise<void> {
-  const text = JSON.stringify(toJson(manifest));
-  const temporary = join(directory, `${MANIFEST}.new`);
-  await writeFile(temporary, text, { flush: true });
-  await rename(temporary, join(directory, MANIFEST));
-  // A rename is durable only after its directory is synced.
-  await syncFolder(directory);
 }

@@ -3,7 +3,8 @@ import { cpSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "
 import { join } from "node:path";
 import { RelayerError } from "../../../../../runtime/errors";
 import { lockDirectory } from "../../../../../relayer/layer2/sequencer/storage/directoryLock";
-import { WriteAheadLog, type Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logManifest";
+import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { newDirectory } from "../../../../support/layer2/sequencer";
 import { codeOf } from "../../../../support/expectError";
 

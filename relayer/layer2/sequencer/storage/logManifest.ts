@@ -1,0 +1,94 @@
+import { open, readFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as z from "zod";
+import { unlessMissing } from "../../../../runtime/files/unlessMissing";
+import { RelayerError } from "../../../../runtime/errors";
+import { toJson } from "../../../../runtime/json";
+import { requireKnownJson } from "../../../../runtime/version";
+import { syncFolder } from "../../../../sdk/store/syncFolder";
+import { HEAD_BYTES, requireKnownLogFile } from "./logFrame";
+import { requireKnownStateFile } from "./stateFile";
+
+/** Stored state after `batch`, from which the log can be replayed. */
+export interface Checkpoint {
+  readonly batch: bigint;
+  readonly file: string;
+  /** Log file whose first record follows the checkpoint. */
+  readonly next: string;
+}
+
+/** Lists the valid files in a log directory. The manifest is replaced atomically. */
+export interface Manifest {
+  readonly scope: string;
+  /** Log files, oldest first. The last one is being written to. */
+  readonly files: readonly string[];
+  /** Oldest first. */
+  readonly checkpoints: readonly Checkpoint[];
+}
+
+export const MANIFEST = "manifest.json";
+/** The subfolder that stores quota delegations. */
+export const LOANS = "loans";
+/** Format version of the directory. It covers the manifest, the log's records and the quota delegations. */
+const VERSION = 1;
+
+const manifestCodec = z.strictObject({
+  version: z.literal(VERSION).optional(),
+  scope: z.string(),
+  files: z.array(z.string()).min(1),
+  checkpoints: z
+    .array(z.strictObject({ batch: z.string().transform(BigInt), file: z.string(), next: z.string() }))
+    .min(1),
+});
+
+/** Returns the names of the log files and checkpoints that a manifest lists. */
+export const filesOf = ({ files, checkpoints }: Manifest): readonly string[] => [
+  ...files,
+  ...checkpoints.map(({ file }) => file),
+];
+
+/**
+ * Reads a directory's manifest, and checks the format of every file that it lists. It changes nothing.
+ * @returns Undefined if the directory has no log.
+ * @throws DATA_TOO_NEW if a newer program wrote any of them, or LOG_CORRUPT if the manifest is damaged.
+ */
+export async function readManifest(
+  directory: string,
+): Promise<{ readonly manifest: Manifest; readonly text: string } | undefined> {
+  const text = await unlessMissing(readFile(join(directory, MANIFEST), "utf8"));
+  if (text === undefined) return undefined;
+  requireKnownJson(`The sequencer's log in ${directory}`, text, VERSION);
+  let manifest: Manifest;
+  try {
+    manifest = manifestCodec.parse(JSON.parse(text));
+  } catch (cause) {
+    const message = "The manifest of the write-ahead log is damaged. Restore the directory from a backup.";
+    throw new RelayerError("LOG_CORRUPT", message, { alert: true, context: { directory }, cause });
+  }
+  for (const name of filesOf(manifest)) {
+    const path = join(directory, name);
+    const head = await unlessMissing(readHead(path));
+    if (head === undefined) continue;
+    if (manifest.files.includes(name)) requireKnownLogFile(path, head);
+    else await requireKnownStateFile(path, head);
+  }
+  return { manifest, text };
+}
+
+async function readHead(path: string): Promise<Buffer> {
+  const handle = await open(path);
+  try {
+    return (await handle.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0)).buffer;
+  } finally {
+    await handle.close();
+  }
+}
+
+export async function writeManifest(directory: string, manifest: Manifest): Promise<void> {
+  const text = JSON.stringify(toJson({ ...manifest, version: VERSION }));
+  const temporary = join(directory, `${MANIFEST}.new`);
+  await writeFile(temporary, text, { flush: true });
+  await rename(temporary, join(directory, MANIFEST));
+  // A rename is durable only after its directory is synced.
+  await syncFolder(directory);
+}

@@ -1,0 +1,21 @@
+import { RelayerError } from "../../runtime/errors";
+import { schemaVersion, type StoreSchema } from "../../runtime/sql/migrate";
+import { MIGRATIONS } from "./migrations";
+import type { StoreEngine } from "./schema";
+
+export const STORE_SCHEMA: StoreSchema = {
+  title: "The database",
+  versionTable: "schema_version",
+  migrations: MIGRATIONS,
+};
+
+/** Throws DATA_TOO_NEW if the database's schema is newer than this program's, or STORE_INCOMPATIBLE if it is older. */
+export async function requireVersion(engine: StoreEngine): Promise<void> {
+  const found = await schemaVersion(engine, STORE_SCHEMA);
+  if (found === MIGRATIONS.length) return;
+  throw new RelayerError(
+    "STORE_INCOMPATIBLE",
+    "The database schema is older than this program. Start the relayer to migrate it.",
+    { context: { found, supported: MIGRATIONS.length } },
+  );
+}

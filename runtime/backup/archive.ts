@@ -1,0 +1,178 @@
+import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { mkdir, rename, rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { Readable, pipeline as connect } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { constants, createGunzip, createGzip } from "node:zlib";
+import * as z from "zod";
+import { syncFolder } from "../../sdk/store/syncFolder";
+import { RelayerError } from "../errors";
+import { BUILD, dataTooNew } from "../version";
+import { ByteReader, damagedBackup } from "./byteReader";
+import { decrypt, encrypt } from "./encryption";
+
+/*
+ * Before encryption, a backup is a gzip stream of records. Each record is a u32 length followed by JSON. The first one is
+ * the manifest. Each further one gives a file's name and size, and is followed by the file's bytes. The record `null`
+ * ends the backup. The format can hold only regular files, so it cannot describe a link, a device or a file mode.
+ */
+
+const MAX_RECORD_BYTES = 65_536;
+const PIECE_BYTES = 1_048_576;
+
+const versioned = z.object({ version: z.string().regex(/^\d+\.\d+\.\d+/) });
+const manifestCodec = versioned.extend({
+  program: z.enum(["relayer", "site"]),
+  commit: z.string(),
+  createdAt: z.iso.datetime(),
+  /** Name of the configuration file in the backup. */
+  config: z.string(),
+  /** What the operator must know when restoring, such as data that is not in the backup. */
+  notes: z.array(z.string()),
+});
+const entryCodec = z.strictObject({ name: z.string(), size: z.int().nonnegative() }).nullable();
+
+export type Manifest = z.output<typeof manifestCodec>;
+
+export interface ArchivedFile {
+  /** The path relative to the configuration file's folder, with forward slashes. */
+  readonly name: string;
+  readonly size: number;
+  readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
+/** Returns true if a name stays inside the folder that it is resolved against. */
+function isSafeName(name: string): boolean {
+  // On Windows, a colon selects a drive or a stream, and trailing dots and spaces are ignored.
+  const unsafe = process.platform === "win32" ? /^$|[. ]$|[:\\\p{Cc}]/u : /^\.{0,2}$|[\\\p{Cc}]/u;
+  return !name.split("/").some((part) => unsafe.test(part));
+}
+
+export const backupFailed = (message: string): RelayerError => new RelayerError("BACKUP_FAILED", message);
+
+function record(value: object | null): Buffer {
+  const [length, json] = [Buffer.alloc(4), Buffer.from(JSON.stringify(value))];
+  if (json.length > MAX_RECORD_BYTES) throw new RangeError(`A backup record of ${json.length} bytes is too long.`);
+  length.writeUInt32BE(json.length);
+  return Buffer.concat([length, json]);
+}
+
+async function* records(manifest: Manifest, files: AsyncIterable<ArchivedFile>): AsyncGenerator<Uint8Array> {
+  yield record(manifest);
+  for await (const { name, size, bytes } of files) {
+    if (!isSafeName(name)) throw backupFailed(`Cannot back up ${JSON.stringify(name)} because of its name. Rename it.`);
+    yield record({ name, size });
+    let read = 0;
+    for await (const piece of bytes) {
+      read += piece.length;
+      yield piece;
+    }
+    if (read !== size) throw backupFailed(`${name} changed while it was copied. Run the backup again.`);
+  }
+  yield record(null);
+}
+
+export interface WriteOptions {
+  readonly password: string;
+  readonly signal: AbortSignal;
+  /** The base-2 logarithm of scrypt's N. Only tests lower it. */
+  readonly cost?: number;
+}
+
+/**
+ * Writes an encrypted backup that only its owner can read. The file appears at `path` only when it is complete and on
+ * disk.
+ * @throws BACKUP_FAILED if the file exists already.
+ */
+export async function writeArchive(
+  path: string,
+  manifest: Manifest,
+  files: AsyncIterable<ArchivedFile>,
+  { password, signal, cost }: WriteOptions,
+): Promise<void> {
+  if (existsSync(path)) throw backupFailed(`${path} already exists, and is never overwritten. Choose another name.`);
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  const partial = `${path}.${crypto.randomUUID()}.partial`;
+  try {
+    await pipeline(
+      records(manifest, files),
+      createGzip({ level: constants.Z_BEST_SPEED, chunkSize: PIECE_BYTES }),
+      (plain: AsyncIterable<Uint8Array>) => encrypt(plain, password, cost),
+      createWriteStream(partial, { flags: "wx", mode: 0o600, flush: true }),
+      { signal },
+    );
+    await rename(partial, path);
+    await syncFolder(dirname(path));
+  } finally {
+    await rm(partial, { force: true });
+  }
+}
+
+/**
+ * Reads a backup, and passes each file to `take`, which need not read the file's bytes. The backup is known to be
+ * complete only when this resolves.
+ * @throws BACKUP_DAMAGED, BACKUP_PASSWORD_INVALID or DATA_TOO_NEW.
+ */
+export async function readArchive(
+  path: string,
+  { password, signal }: Pick<WriteOptions, "password" | "signal">,
+  take: (file: ArchivedFile, manifest: Manifest) => Promise<void>,
+): Promise<Manifest> {
+  const file = createReadStream(path);
+  const plain = connect(Readable.from(decrypt(file, password)), createGunzip(), () => undefined);
+  try {
+    const input = new ByteReader(plain);
+    const manifest = await readManifest(input);
+    const names = new Set<string>();
+    for (let entry; (entry = parse(entryCodec, await readRecord(input))) !== null;) {
+      const { name } = entry;
+      if (!isSafeName(name) || names.has(name)) throw damagedBackup(`it has the invalid path ${JSON.stringify(name)}`);
+      names.add(name);
+      let left = entry.size;
+      const pieces = async function* (): AsyncGenerator<Uint8Array> {
+        while (left > 0) {
+          signal.throwIfAborted();
+          const piece = await input.exactly(Math.min(left, PIECE_BYTES));
+          left -= piece.length;
+          yield piece;
+        }
+      };
+      await take({ ...entry, bytes: pieces() }, manifest);
+      for await (const unread of pieces()) void unread;
+    }
+    if ((await input.upTo(1)).length > 0) throw damagedBackup("it has data after its end");
+    if (!names.has(manifest.config)) throw damagedBackup("it has no configuration file");
+    return manifest;
+  } catch (error) {
+    throw String((error as NodeJS.ErrnoException).code).startsWith("Z_")
+      ? damagedBackup("it cannot be decompressed", error)
+      : error;
+  } finally {
+    plain.destroy();
+    file.destroy();
+  }
+}
+
+/** Reads the manifest. A backup from a newer release is rejected, because its data and settings may be newer too. */
+async function readManifest(input: ByteReader): Promise<Manifest> {
+  const json = await readRecord(input);
+  const { version } = parse(versioned, json);
+  const release = (text: string): string => text.replace(/[-+].*/, "");
+  if (release(version).localeCompare(release(BUILD.version), "en", { numeric: true }) > 0)
+    throw dataTooNew("The backup", version, BUILD.version);
+  return parse(manifestCodec, json);
+}
+
+async function readRecord(input: ByteReader): Promise<string> {
+  const length = (await input.exactly(4)).readUInt32BE();
+  if (length > MAX_RECORD_BYTES) throw damagedBackup("one of its records is too long");
+  return (await input.exactly(length)).toString("utf8");
+}
+
+function parse<Codec extends z.ZodType>(codec: Codec, json: string): z.output<Codec> {
+  try {
+    return codec.parse(JSON.parse(json));
+  } catch (error) {
+    throw damagedBackup("one of its records is malformed", error);
+  }
+}

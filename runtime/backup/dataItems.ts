@@ -1,0 +1,133 @@
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { mkdtemp, open, readdir, rm, stat, type FileHandle } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import LibsqlDatabase from "libsql";
+import { unlessMissing } from "../files/unlessMissing";
+import { unusableFile } from "../files/unusableFile";
+import type { StoreLocation } from "../sql/sqlEngine";
+import { sqliteFiles } from "../sql/sqlite";
+import { backupFailed, type ArchivedFile } from "./archive";
+
+/** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */
+const BUSY_TIMEOUT_MS = 10_000;
+
+/** A consistent copy of one file. Its bytes must be read before the next copy is requested. */
+export interface FileCopy extends Omit<ArchivedFile, "name"> {
+  /** The absolute path at which the program expects the file. */
+  readonly path: string;
+}
+
+/** Data on this machine that a program uses. */
+export interface LocalData {
+  /** Absolute path of a file or folder. */
+  readonly path: string;
+  /** Copies the data while the program runs. It is undefined for data that the program can rebuild. */
+  readonly copy: ((others: ReadonlySet<string>) => AsyncIterable<FileCopy> | Iterable<FileCopy>) | undefined;
+}
+
+/** Data on another server, which has its own backup tools. */
+export interface RemoteData {
+  readonly title: string;
+  readonly backupCommand: string;
+  readonly restoreCommand: string;
+}
+
+/** An entry in the list of everything that a program stores. A backup copies the entries in their order. */
+export type DataItem = LocalData | RemoteData;
+
+/** Data that the program recreates if it is missing. */
+export const rebuildable = (path: string): LocalData => ({ path, copy: undefined });
+
+/**
+ * A file, or a folder of files, that is only ever replaced atomically. Paths in the folder that have their own entry in
+ * the list are left to that entry.
+ */
+export const plainFiles = (path: string): LocalData => ({ path, copy: (others) => copyTree(path, others) });
+
+/** A marker (see `restorePoint`), which every backup contains as an empty file. */
+export const restoreMarker = (path: string): LocalData => ({ path, copy: () => [{ path, size: 0, bytes: [] }] });
+
+/** A SQLite file with its companion files, or a PostgreSQL database. */
+export function database(location: StoreLocation): readonly DataItem[] {
+  if ("sqlite" in location) {
+    const [path, ...companions] = sqliteFiles(location.sqlite);
+    const locks = [`${path}.lock`, `${path}.lock-journal`];
+    return [{ path, copy: () => copySqlite(path) }, ...[...companions, ...locks].map(rebuildable)];
+  }
+  const url = withoutPassword(location.postgres);
+  const [target, dump] = [`--dbname='${url}'`, `${new URL(url).pathname.slice(1) || "postgres"}.dump`];
+  return [
+    {
+      title: `the PostgreSQL database ${url}`,
+      backupCommand: `pg_dump --format=custom --file=${dump} ${target}`,
+      restoreCommand: `pg_restore --single-transaction --no-owner ${target} ${dump}`,
+    },
+  ];
+}
+
+function withoutPassword(text: string): string {
+  const url = new URL(text);
+  url.password = "";
+  for (const name of ["password", "sslpassword"]) if (url.searchParams.has(name)) url.searchParams.delete(name);
+  return url.href;
+}
+
+/** Copies the bytes that an open file has now. They stay readable if the file is appended to, replaced or deleted. */
+export async function copyOpenFile(path: string, handle: FileHandle): Promise<FileCopy> {
+  const { size } = await handle.stat();
+  async function* bytes(): AsyncGenerator<Uint8Array> {
+    if (size > 0) yield* handle.createReadStream({ start: 0, end: size - 1, autoClose: false });
+  }
+  return { path, size, bytes: bytes() };
+}
+
+async function* copyTree(path: string, others: ReadonlySet<string>): AsyncGenerator<FileCopy> {
+  const found = await unlessMissing(stat(path));
+  if (found === undefined) return;
+  if (found.isDirectory()) {
+    for (const name of (await unlessMissing(readdir(path))) ?? [])
+      if (!others.has(join(path, name))) yield* copyTree(join(path, name), others);
+    return;
+  }
+  if (!found.isFile()) throw backupFailed(`Cannot back up ${path} because it is not a regular file. Move it away.`);
+  const handle = await unlessMissing(open(path));
+  try {
+    if (handle !== undefined) yield await copyOpenFile(path, handle);
+  } finally {
+    await handle?.close();
+  }
+}
+
+/** Copies one committed state of a database, without blocking its writers. */
+async function* copySqlite(path: string): AsyncGenerator<FileCopy> {
+  if (!existsSync(path)) return;
+  // The unencrypted copy stays next to the original, because the backup's destination may be less trusted.
+  const folder = await mkdtemp(join(dirname(path), ".backup-"));
+  try {
+    const copy = join(folder, "copy.sqlite");
+    vacuumInto(path, copy);
+    for await (const file of copyTree(copy, new Set())) yield { ...file, path };
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+function vacuumInto(path: string, copy: string): void {
+  let source: LibsqlDatabase.Database | undefined;
+  try {
+    source = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
+    source.exec(`vacuum into '${copy.replaceAll("'", "''")}'`);
+  } catch (error) {
+    throw unusableFile(sqliteFiles(path), error);
+  } finally {
+    source?.close();
+  }
+}
+
+/** Returns the files in and below `path` that no item covers. */
+export function undeclaredFiles(path: string, items: readonly DataItem[]): readonly string[] {
+  if (items.some((item) => "path" in item && item.path === path)) return [];
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found?.isDirectory() !== true) return found === undefined ? [] : [path];
+  return readdirSync(path).flatMap((name) => undeclaredFiles(join(path, name), items));
+}

@@ -1,0 +1,127 @@
+import { createHash } from "node:crypto";
+import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { syncFolder } from "../../sdk/store/syncFolder";
+import { RelayerError } from "../errors";
+import { requireUsable } from "../files/unusableFile";
+import { readArchive, type ArchivedFile, type Manifest } from "./archive";
+import { damagedBackup } from "./byteReader";
+
+/** Maximum number of conflicting files that an error lists. */
+const MAX_LISTED = 10;
+/** SQLite would apply a leftover file with one of these suffixes to a restored database, and corrupt it. */
+const JOURNAL_SUFFIXES = ["-wal", "-journal"];
+
+export interface RestoreOptions {
+  readonly program: Manifest["program"];
+  /** Path at which the configuration file is restored. All other files are restored in and below its folder. */
+  readonly config: string;
+  readonly password: string;
+  readonly signal: AbortSignal;
+}
+
+const refused = (message: string): RelayerError => new RelayerError("RESTORE_REFUSED", message);
+
+const describe = ({ program, createdAt, version }: Manifest): string =>
+  `the backup of a ${program} that version ${version} made at ${createdAt}`;
+
+/** Reads a backup of the expected program, and passes each file to `take` with the path at which it belongs. */
+function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, target: string) => Promise<void>) {
+  if (!existsSync(path)) throw refused(`${path} does not exist. Pass the file that the backup command wrote.`);
+  const config = resolve(options.config);
+  return readArchive(path, options, async (file, { program, config: configName }) => {
+    if (program !== options.program) throw refused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
+    await take(file, file.name === configName ? config : join(dirname(config), file.name));
+  });
+}
+
+/**
+ * Verifies a whole backup without writing anything.
+ * @returns Lines to print.
+ * @throws BACKUP_DAMAGED, BACKUP_PASSWORD_INVALID or DATA_TOO_NEW.
+ */
+export async function checkBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
+  let count = 0;
+  const manifest = await read(path, options, async () => void count++);
+  return [`Verified all ${count} files in ${describe(manifest)}.`, ...manifest.notes.map((note) => `! ${note}`)];
+}
+
+/**
+ * Restores a backup, with files and folders that only their owner can access.
+ *
+ * It verifies the whole backup before it writes. It never replaces a file, but accepts one that is identical to the
+ * backup's, so an interrupted restore can be repeated.
+ * @returns Lines to print.
+ * @throws RESTORE_REFUSED if a different file is in the way, or the errors of {@link checkBackup}.
+ */
+export async function restoreBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
+  const missing = await missingFiles(path, options);
+  const config = resolve(options.config);
+  const draftOf = (target: string): string => `${target}.restoring`;
+  const drafted: string[] = [];
+  try {
+    const manifest = await read(path, options, async ({ bytes }, target) => {
+      if (!missing.has(target)) return;
+      await mkdir(dirname(target), { recursive: true, mode: 0o700 });
+      drafted.push(target);
+      await rm(draftOf(target), { force: true });
+      await writeFile(draftOf(target), bytes, { flag: "wx", mode: 0o600, flush: true });
+    });
+    const publish = async (targets: readonly string[]): Promise<void> => {
+      for (const target of targets) await rename(draftOf(target), target);
+      for (const folder of new Set(targets.map((target) => dirname(target)))) await syncFolder(folder);
+    };
+    // The configuration comes last, so that the program cannot start on a part of its data.
+    await publish(drafted.filter((target) => target !== config));
+    await publish(drafted.filter((target) => target === config));
+    return [
+      `Restored ${drafted.length} files in ${dirname(config)} from ${describe(manifest)}.`,
+      ...manifest.notes.map((note) => `! ${note}`),
+      `Make sure that the old ${options.program} can never start again. Then run:`,
+      `npm run ${options.program} -- run --config ${options.config}`,
+    ];
+  } finally {
+    for (const target of drafted) await rm(draftOf(target), { force: true });
+  }
+}
+
+/** Verifies a backup, and returns the paths that a restore must create. */
+async function missingFiles(path: string, options: RestoreOptions): Promise<ReadonlySet<string>> {
+  const [missing, conflicts] = [new Set<string>(), [] as string[]];
+  await read(path, options, async (file, target) => {
+    requireUsable("read", target);
+    conflicts.push(...JOURNAL_SUFFIXES.map((suffix) => target + suffix).filter(existsSync));
+    // `lstat` also finds a link that leads nowhere.
+    if (lstatSync(target, { throwIfNoEntry: false }) === undefined) missing.add(target);
+    else if (!(await isIdentical(file, target))) conflicts.push(target);
+  });
+  if (conflicts.length > 0) {
+    throw refused(
+      [
+        "Nothing was restored, because these files exist and may be newer than the backup:",
+        ...conflicts.slice(0, MAX_LISTED).map((file) => `  ${file}`),
+        ...(conflicts.length > MAX_LISTED ? [`  and ${conflicts.length - MAX_LISTED} more`] : []),
+        `Stop the ${options.program} and move its data away, or select a path in an empty folder with --config.`,
+      ].join("\n"),
+    );
+  }
+  for (const target of missing) {
+    requireUsable("write", target);
+    for (let folder = dirname(target); folder !== dirname(folder); folder = dirname(folder))
+      if (missing.has(folder)) throw damagedBackup(`it has both a file and a folder at ${folder}`);
+  }
+  return missing;
+}
+
+async function isIdentical({ size, bytes }: ArchivedFile, path: string): Promise<boolean> {
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found?.isFile() !== true || found.size !== size) return false;
+  return (await sha256(bytes)) === (await sha256(createReadStream(path)));
+}
+
+async function sha256(bytes: ArchivedFile["bytes"]): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const piece of bytes) hash.update(piece);
+  return hash.digest("hex");
+}

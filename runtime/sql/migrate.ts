@@ -1,0 +1,112 @@
+import { sql, type Kysely } from "kysely";
+import type LibsqlDatabase from "libsql";
+import { RelayerError } from "../errors";
+import { requireKnownFormat } from "../version";
+import type { SqlEngine } from "./sqlEngine";
+
+/*
+ * The migration tool of all SQL stores.
+ *
+ * Kysely's `Migrator` is not used, because on SQLite it takes no lock and opens no transaction. Two processes that start
+ * together could both apply a migration, and a crash could leave half of one behind. It also reports a database from a
+ * newer version as having "corrupted migrations".
+ */
+
+export interface Migration {
+  readonly name: string;
+  /** One statement each, valid on every database that the store supports. */
+  readonly statements: readonly string[];
+}
+
+/** The tables of one store. Several stores can share a database, and each has its own version. */
+export interface StoreSchema {
+  /** Names the store at the start of an error message, as in "The sponsor's database". */
+  readonly title: string;
+  /** The table that lists the applied migrations. */
+  readonly versionTable: string;
+  /**
+   * All migrations, in order. Only append to this list, because a database at version n has already applied the first n.
+   */
+  readonly migrations: readonly Migration[];
+}
+
+/** Key of the PostgreSQL advisory lock that is held during migrations. The value is arbitrary. */
+const ADVISORY_LOCK = 7_117_003n;
+
+interface Applied {
+  readonly name: string;
+}
+
+const createVersionTable = ({ versionTable }: StoreSchema): string =>
+  `create table if not exists ${versionTable} (version bigint primary key, name text not null)`;
+const selectApplied = ({ versionTable }: StoreSchema): string => `select name from ${versionTable} order by version`;
+
+/** Throws unless the applied migrations are the first ones of the schema. */
+function requireKnown({ title, migrations }: StoreSchema, applied: readonly Applied[]): void {
+  requireKnownFormat(title, applied.length, migrations.length);
+  const at = applied.findIndex(({ name }, index) => name !== migrations[index]?.name);
+  if (at === -1) return;
+  throw new RelayerError(
+    "STORE_INCOMPATIBLE",
+    `${title} has applied the migration "${applied[at]?.name}" where this program has "${migrations[at]?.name}". ` +
+      "A build from another branch wrote it. Run that build, or restore a backup.",
+  );
+}
+
+/** Returns the statements that apply and record the missing migrations. */
+function pendingStatements(schema: StoreSchema, applied: readonly Applied[]): readonly string[] {
+  requireKnown(schema, applied);
+  return schema.migrations.flatMap(({ name, statements }, index) =>
+    index < applied.length
+      ? []
+      : [...statements, `insert into ${schema.versionTable} values (${index + 1}, '${name.replaceAll("'", "''")}')`],
+  );
+}
+
+const appliedIn = async <Tables>(db: Kysely<Tables>, schema: StoreSchema): Promise<readonly Applied[]> =>
+  (await sql.raw<Applied>(selectApplied(schema)).execute(db)).rows;
+
+/**
+ * Migrates a store to its latest version. All migrations run in one transaction under a lock and without a timeout, so
+ * any number of processes may start at once, and a failure changes nothing.
+ * @returns The versions before and after.
+ * @throws DATA_TOO_NEW if a newer program has migrated the store, or STORE_INCOMPATIBLE if it has other migrations.
+ */
+export async function migrate<Tables>(
+  engine: SqlEngine<Tables>,
+  schema: StoreSchema,
+): Promise<{ readonly from: number; readonly to: number }> {
+  const own = engine.withoutTimeout?.();
+  try {
+    return await (own ?? engine).db.transaction().execute(async (tx) => {
+      if (engine.kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
+      await sql.raw(createVersionTable(schema)).execute(tx);
+      const applied = await appliedIn(tx, schema);
+      for (const statement of pendingStatements(schema, applied)) await sql.raw(statement).execute(tx);
+      return { from: applied.length, to: schema.migrations.length };
+    });
+  } finally {
+    await own?.close();
+  }
+}
+
+/** Like {@link migrate}, for a synchronous SQLite connection on which the caller has begun a write transaction. */
+export function migrateSync(database: LibsqlDatabase.Database, schema: StoreSchema): void {
+  database.exec(createVersionTable(schema));
+  const applied = database.prepare(selectApplied(schema)).all() as Applied[];
+  for (const statement of pendingStatements(schema, applied)) database.exec(statement);
+}
+
+/**
+ * Returns the version of a store without changing it, or 0 if it was never migrated.
+ * @throws The same errors as {@link migrate}.
+ */
+export async function schemaVersion<Tables>({ db, kind }: SqlEngine<Tables>, schema: StoreSchema): Promise<number> {
+  const table =
+    kind === "postgres"
+      ? sql`select 1 where to_regclass(${schema.versionTable}) is not null`
+      : sql`select 1 from sqlite_schema where name = ${schema.versionTable}`;
+  const applied = (await table.execute(db)).rows.length === 0 ? [] : await appliedIn(db, schema);
+  requireKnown(schema, applied);
+  return applied.length;
+}
