@@ -38,7 +38,7 @@ chains:
 
 # Directory of the services' data. The data of the sequencer, the Nostr relay and the identity service cannot be rebuilt
 # from the chain, and neither can the sponsor's quest progress. Uploaded files can be restored only from another copy.
-# See docs/guides/operate/maintenance.md#back-up.
+# See docs/guides/operate/backup.md.
 # directory: data/site
 
 # PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The

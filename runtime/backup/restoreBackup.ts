@@ -31,7 +31,8 @@ function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, 
   if (!existsSync(path)) throw refused(`${path} does not exist. Pass the file that the backup command wrote.`);
   const config = resolve(options.config);
   return readArchive(path, options, async (file, { program, config: configName }) => {
-    if (program !== options.program) throw refused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
+    if (program !== options.program)
+      throw refused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
     await take(file, file.name === configName ? config : join(dirname(config), file.name));
   });
 }

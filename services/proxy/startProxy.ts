@@ -94,7 +94,9 @@ class ReverseProxy {
 
   async metrics(): Promise<string> {
     this.own.expiry.set(this.served === undefined ? 0 : Date.parse(this.served.leaf.validTo) / 1_000);
-    return (await Promise.all([withBuildInfo(), this.own.registry, this.haproxy].map((each) => each?.metrics()))).join("");
+    return (await Promise.all([withBuildInfo(), this.own.registry, this.haproxy].map((each) => each?.metrics()))).join(
+      "",
+    );
   }
 
   /** Obtains a certificate if one is due, and serves the certificate file if it has changed. */

@@ -7,6 +7,8 @@ import solc from "solc";
 import { parse, stringify } from "yaml";
 import { CONTRACT_NAMES } from "../../../deploy/contracts";
 import { freePort } from "../../../devnet/nodes/nodes";
+import { BUILD } from "../../../runtime/version";
+import { sourceCommit } from "../../../tools/build/sourceCommit.cjs";
 import { npmStart, type NpmStart } from "../../support/processes/npmStart";
 import { Terminal } from "../../support/processes/terminal";
 import { until } from "../../support/scenes/operators";
@@ -72,6 +74,13 @@ describe("A release, beside the network of `npm start`", () => {
   it("lists each archive with a checksum that another program confirms", async () => {
     const { stdout } = await run(release, "shasum", "--algorithm", "256", "--check", "SHA256SUMS");
     expect(stdout.match(/\.tar\.gz: OK$/gm)).to.have.lengthOf(2);
+  });
+
+  it("has programs that report the version and the commit that they were built from", async () => {
+    for (const program of ["relayer", "site"]) {
+      const { stdout } = await run(programs, "node", `dist/bin/${program}.js`, "--version");
+      expect(stdout).to.equal(`${BUILD.version} (commit ${sourceCommit(REPOSITORY) ?? "unknown"})\n`);
+    }
   });
 
   it("has a relayer that follows both chains and layer 2, without any compiler", async () => {

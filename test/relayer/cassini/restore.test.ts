@@ -1,6 +1,12 @@
 import { expect } from "chai";
-import Database from "libsql";
-import { copyFile } from "node:fs/promises";
+import { copyFile, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { stringify } from "yaml";
+import { loadConfig } from "../../../relayer/app/loadConfig";
+import { relayerBackupPlan } from "../../../relayer/app/relayerData";
+import { KeySigner, loadPrivateKey, writeKeystore, type KeySource } from "../../../runtime/config/keystore";
+import { backUp, restoreElsewhere } from "../../support/backups";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { FakeChain, THERE } from "./support/fakeChain";
@@ -10,14 +16,27 @@ const LANES = [THERE, opposite(THERE)];
 const NAMES = ["alice", "bob", "carol", "dave"];
 const BLOCKS_AFTER_BACKUP = 3;
 
-/** Makes an online backup beside the running process, as `sqlite3 .backup` does. */
-function backUp(from: string, to: string): void {
-  const database = new Database(from);
-  try {
-    database.prepare("VACUUM INTO ?").run(to);
-  } finally {
-    database.close();
-  }
+/** Gives a running operator a configuration and a keystore, and backs it up as `relayer backup` does. */
+async function backUpOperator({ name, database }: Operator): Promise<string> {
+  const path = (file: string): string => join(dirname(database), file);
+  await writeKeystore(path("signer.json"), walletOf(name).privateKey, "password", { light: true });
+  await writeFile(path("signer.password"), "password");
+  const settings = {
+    ...{ operator: name, store: { sqlite: database } },
+    chains: [{ name: "here", deployment: writeDeploymentFile(31_337), rpcUrls: ["http://127.0.0.1:1"] }],
+    signer: { keystore: "signer.json", passwordFile: "signer.password" },
+  };
+  await writeFile(path("relayer.yaml"), stringify(settings));
+  return backUp(relayerBackupPlan(path("relayer.yaml"), {}));
+}
+
+/** Restores a backup in an empty folder, checks that its key is the operator's, and returns the database's path. */
+async function restoreOperator({ signer, database }: Operator, backup: string): Promise<string> {
+  const config = loadConfig(await restoreElsewhere(backup), {});
+  const key = await loadPrivateKey(config.signer as KeySource, { prompt: undefined, warn: () => undefined });
+  expect(new KeySigner(key).address).to.equal(signer.address);
+  expect(config.store).not.to.deep.equal({ sqlite: database });
+  return (config.store as { readonly sqlite: string }).sqlite;
 }
 
 describe("an attestor that is restored from an online backup", () => {
@@ -81,8 +100,7 @@ describe("an attestor that is restored from an online backup", () => {
       () => "alice signed nothing",
     );
     const before = await signedBy(alice);
-    const backup = `${alice.database}.backup`;
-    backUp(alice.database, backup);
+    const backup = await backUpOperator(alice);
     for (let block = 0; block < BLOCKS_AFTER_BACKUP; block++) nextBlock();
     await until(
       async () => (await lastOf(alice, alice)) === here.head && (await lastOf(alice, bob)) === here.head,
@@ -90,7 +108,7 @@ describe("an attestor that is restored from an online backup", () => {
     );
     const all = await signedBy(alice);
     expect(all.length).to.be.greaterThan(before.length);
-    const restored = await opened("alice", backup);
+    const restored = await opened("alice", await restoreOperator(alice, backup));
     expect(await signedBy(restored)).to.deep.equal(before);
     await alice.close();
     return { restored, all, bob, carol };

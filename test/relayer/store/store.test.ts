@@ -64,7 +64,8 @@ const attempt = (name: string, nonce: bigint): TransactionAttempt => ({
   createdAt: 1_700_000_000_001,
 });
 
-const migrate = (engine: StoreEngine, migrations = MIGRATIONS) => migrateSchema(engine, { ...STORE_SCHEMA, migrations });
+const migrate = (engine: StoreEngine, migrations = MIGRATIONS) =>
+  migrateSchema(engine, { ...STORE_SCHEMA, migrations });
 
 function openEngine(location: StoreLocation): StoreEngine {
   return "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);

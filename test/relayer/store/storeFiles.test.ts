@@ -43,7 +43,10 @@ describe("the files of a SQLite store", () => {
       const folder = temporaryFolder("store-old-");
       const sqlite = join(folder, "relayer.sqlite");
       const engine = openSqlite<Schema>(sqlite);
-      await migrate(engine, { ...STORE_SCHEMA, migrations: [...MIGRATIONS, { name: "of a later program", statements: [] }] });
+      await migrate(engine, {
+        ...STORE_SCHEMA,
+        migrations: [...MIGRATIONS, { name: "of a later program", statements: [] }],
+      });
       await engine.close();
       const before = readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
       expect((await failure(Store.openReadOnly({ sqlite }))).context).to.deep.equal({

@@ -147,6 +147,19 @@ describe("A host", () => {
     }
   });
 
+  it("neither opens nor replaces a catalog that a newer version has saved", async () => {
+    const bucket = diskBucket(temporaryFolder("host-"));
+    const running = await town.start({}, { bucket });
+    const newer = Buffer.from('{"version":2,"shards":[]}');
+    await bucket.put("state/catalog", newer);
+    town.build(1, [ONE]);
+    expect([await codeOf(running.refresh()), await codeOf(town.start({}, { bucket }))]).to.deep.equal([
+      "DATA_TOO_NEW",
+      "DATA_TOO_NEW",
+    ]);
+    expect(await bucket.get("state/catalog")).to.deep.equal(newer);
+  });
+
   it("keeps its owner's files whatever the index says, until its denylist names them [FILES-7]", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({ owner: ALICE }, { bucket });

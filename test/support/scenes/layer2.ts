@@ -17,6 +17,7 @@ import { nodeRoutes } from "../../../relayer/layer2/peers/nodeRoutes";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { assembleSequencer } from "../../../relayer/layer2/sequencer/runSequencer";
 import { Store } from "../../../relayer/store/store";
+import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { systemClock } from "../../../runtime/systemClock";
 import { accountOf } from "../localAccounts";
 import { parts } from "./deployment";
@@ -37,17 +38,21 @@ export interface RunningLayer2 {
   stop(): Promise<void>;
 }
 
-/** @param reading Replaces options of the chain's reader. */
+/**
+ * @param reading Replaces options of the chain's reader.
+ * @param data Where the sequencer stores its log and its database.
+ */
 export async function startLayer2(
   { rollup: contracts, gateway, cosStaking, deploymentFile }: Deployment,
   reading: Partial<EndpointQuorumOptions> = {},
+  data = { log: join(temporaryFolder("layer2-"), "log"), store: { sqlite: ":memory:" } as StoreLocation },
 ): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer: account } = await parts();
-  await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
+  if ((await contracts.rollup.posterOf(account)).bond === 0n)
+    await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
   const endpoint = await startInProcessEndpoint();
-  const directory = temporaryFolder("layer2-");
-  const store = await Store.open({ sqlite: ":memory:" });
+  const store = await Store.open(data.store);
   const end = new AbortController();
   // Other tests may have advanced the chain's clock.
   let ahead = 1_000 * (await time.latest()) - Date.now();
@@ -77,7 +82,7 @@ export async function startLayer2(
     ...{ ...shared, rollup: target, crypto: await createLedgerCrypto(), provesFinal: true },
     gateway: (await gateway.getAddress()).toLowerCase(),
   });
-  const config = { ...configOf(join(directory, "log")), staking: (await cosStaking?.getAddress())?.toLowerCase() };
+  const config = { ...configOf(data.log), staking: (await cosStaking?.getAddress())?.toLowerCase() };
   const sequencer = await assembleSequencer(
     { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner },
     end.signal,

@@ -57,7 +57,8 @@ export class SnapshotFiles {
     if (!known.includes(path)) {
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
-      for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) if (!(await isNewerSnapshot(old))) await rm(old, { force: true });
+      for (const old of known.slice(RETAINED_SNAPSHOTS - 1))
+        if (!(await isNewerSnapshot(old))) await rm(old, { force: true });
     }
     this.written = final.batch.time;
   }

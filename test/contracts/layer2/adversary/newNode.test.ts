@@ -4,6 +4,7 @@ import { hexlify } from "ethers";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import type { FollowerEvent } from "../../../../relayer/layer2/follower/followerEvents";
 import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
 import type { NodePeer } from "../../../../relayer/layer2/peers/nodePeer";
@@ -130,6 +131,23 @@ describe("a new node of a rollup", function () {
     const kinds = events.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind === "snapshot_rejected")).to.have.length(1);
     expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(3);
+  });
+
+  it("skips the snapshots of a newer version, and deletes none of them [FOLLOWER-6]", async () => {
+    const scene = await openScene();
+    await time.increase(PARAMS.challengeSeconds);
+    const newer = Buffer.from("COSL2/2\nof a later program");
+    const paths = [7, 8, 9].map((number) => join(directory, `${number}-0x${"ab".repeat(32)}.snapshot`));
+    for (const path of paths) writeFileSync(path, newer);
+    const peer = { publicUrl: "newer", snapshot: async () => Readable.from([newer]) } as unknown as NodePeer;
+    const files = new SnapshotFiles(directory, 3_600n);
+    const { events } = await followed(scene, files, [peer]);
+    const skipped = events.flatMap((event) => (event.kind === "snapshot_rejected" ? [event.reason] : []));
+    expect(skipped.filter((reason) => reason.includes("newer version"))).to.have.length(4);
+    expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(3);
+    expect(await files.paths())
+      .to.include.members(paths)
+      .and.have.length(4);
   });
 
   it("waits for no peer that gives its snapshot without end", async () => {

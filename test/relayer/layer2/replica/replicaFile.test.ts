@@ -295,6 +295,27 @@ describe("the state of a follower in a file", function () {
       expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
     });
 
+    it("where a newer version has migrated it, and stays as it is", async () => {
+      await savedAndClosed();
+      const database = new LibsqlDatabase(path());
+      database.exec("insert into replica_schema_version values (1000, 'later'); drop table state");
+      database.exec("pragma wal_checkpoint(truncate)");
+      database.close();
+      const before = readFileSync(path());
+      expect(codeOf(() => fileOf())).to.equal("DATA_TOO_NEW");
+      expect(readFileSync(path()).equals(before)).to.equal(true);
+    });
+
+    it("but not where it is from before there were migrations", async () => {
+      await savedAndClosed();
+      const database = new LibsqlDatabase(path());
+      database.exec(`drop table replica_schema_version; alter table state rename to newer;
+        create table state (version integer, chain text, rollup text, proves_final integer) strict;
+        insert into state select 1, * from newer; drop table newer`);
+      database.close();
+      expect(fileOf().open()?.journal.last.batch.number).to.equal(4n);
+    });
+
     it("where it is no database", () => {
       writeFileSync(path(), "damaged".repeat(2_000));
       expect(codeOf(() => fileOf())).to.equal("STATE_DAMAGED");

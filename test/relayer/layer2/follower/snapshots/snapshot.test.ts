@@ -109,6 +109,13 @@ describe("a snapshot of a rollup's state", () => {
     });
   }
 
+  it("is rejected as newer if its format is, whatever follows the version", async () => {
+    for (const start of ["COSL2/2\n", "COSL2/10\n"]) {
+      const bytes = Buffer.from(start.padEnd(64, "?"));
+      expect(await codeOf(readSnapshot(pieces(bytes), [], trusts))).to.equal("DATA_TOO_NEW");
+    }
+  });
+
   it("is refused at the first leaf, and at the first entry, that is longer than any can be", async () => {
     const bytes = readFileSync(path);
     const lastEntry = bytes.length - 32 - 302;

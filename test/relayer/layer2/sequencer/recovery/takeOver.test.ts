@@ -1,8 +1,10 @@
 import { expect } from "chai";
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { StateSource } from "../../../../../relayer/layer2/sequencer/sequencerPorts";
 import { readState, writeState } from "../../../../../relayer/layer2/sequencer/storage/stateFile";
+import { sequencerData } from "../../../../../relayer/layer2/sequencer/storage/logBackup";
+import { backUp, restoreElsewhere } from "../../../../support/backups";
 import {
   MemoryChain,
   OPTIONS,
@@ -146,5 +148,51 @@ describe("a sequencer that takes over", () => {
     await second.stop();
     const states = readdirSync(directory).filter((name) => name.startsWith("state-"));
     expect(states.length).to.be.greaterThan(1);
+  });
+});
+
+describe("a sequencer that is restored from an old backup", () => {
+  async function post({ sequencer }: Running, amount: bigint, nonce: bigint): Promise<void> {
+    const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(0, amount), 0, nonce)]);
+    if (result === undefined || !("receipt" in result)) throw new Error("rejected");
+    await until(() => sequencer.progress.posted >= result.receipt.place.batch);
+  }
+
+  /** Posts a transfer of 3, makes a backup, posts a transfer of 5, and restores the backup in another directory. */
+  async function restored() {
+    const [chain, original] = [new MemoryChain(), newDirectory()];
+    fund(chain, 3);
+    const lost = await begin(original, chain);
+    await post(lost, 3n, 0n);
+    const config = join(original, "relayer.yaml");
+    writeFileSync(config, "{}");
+    const backup = await backUp({ program: "relayer", config, items: sequencerData(original), notes: [] });
+    await post(lost, 5n, 1n);
+    const states = await stateOf(lost, chain);
+    await lost.stop();
+    chain.unsettled = 0;
+    return { chain, states, directory: dirname(await restoreElsewhere(backup)) };
+  }
+
+  it("continues by itself from the batches that it posted after the backup, and repeats no transfer", async () => {
+    const { chain, states, directory } = await restored();
+    const again = await begin(directory, chain, { states });
+    expect(balance(again, 2)).to.equal(1_000_008n);
+    await post(again, 1n, 2n);
+    expect(balance(again, 2)).to.equal(1_000_009n);
+    await again.stop();
+  });
+
+  it("still stops for a batch that its account opened after the restored log was first used [SEQ-3]", async () => {
+    const { chain, states, directory } = await restored();
+    await (await begin(directory, chain, { states })).stop();
+    const twin = await begin(newDirectory(), chain, { states });
+    await post(twin, 1n, 2n);
+    const state = await (await stateOf(twin, chain)).latest(new AbortController().signal);
+    await twin.stop();
+    chain.unsettled = 0;
+    const later: StateSource = { latest: async () => ({ ...state, time: state.time + 3_600n }) };
+    const outcome = await start(chain, directory, { states: later }).catch((error: unknown) => error);
+    expect(outcome).to.have.property("code", "FOREIGN_BATCH");
   });
 });

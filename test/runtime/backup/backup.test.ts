@@ -1,0 +1,227 @@
+import { createHash, randomBytes } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
+import { expect } from "chai";
+import LibsqlDatabase from "libsql";
+import { parse } from "yaml";
+import { createBackup, type BackupPlan } from "../../../runtime/backup/createBackup";
+import { database, plainFiles, rebuildable, type DataItem } from "../../../runtime/backup/dataItems";
+import { decrypt, encrypt } from "../../../runtime/backup/encryption";
+import { checkBackup, restoreBackup } from "../../../runtime/backup/restoreBackup";
+import { BUILD } from "../../../runtime/version";
+import { BACKUP, backUp, filesIn, restoreElsewhere } from "../../support/backups";
+import { codeOf, failure } from "../../support/expectError";
+import { privateFileMode } from "../../support/privateFileMode";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const HEADER_BYTES = 64;
+const SEALED_CHUNK_BYTES = 65_536 + 16;
+const CONFIG = "# A comment.\nsigner:\n  keystore: keys/a.json\n  passwordFile: keys/a.password\n";
+
+function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>): string {
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+/** Creates a folder with a configuration, a key and some data, and plans its backup. */
+function installation(more: (folder: string) => readonly DataItem[] = () => []) {
+  const folder = write(temporaryFolder("installed-"), {
+    ...{ "relayer.yaml": CONFIG, "keys/a.json": "the keystore", "keys/a.password": "the keystore's password" },
+    ...{ "data/files/large": randomBytes(200_000), "data/files/empty": "" },
+  });
+  const items = [plainFiles(join(folder, "data/files")), ...more(folder)];
+  const plan: BackupPlan = { program: "relayer", config: join(folder, "relayer.yaml"), items, notes: [] };
+  return { folder, plan };
+}
+
+const restoreInto = (folder: string, file: string, options = {}) =>
+  restoreBackup(file, { ...BACKUP, program: "relayer", config: join(folder, "relayer.yaml"), ...options });
+
+/** Restores these bytes, checks that nothing was written in or next to the target, and returns the error's code. */
+async function rejectionOf(bytes: Uint8Array, options = {}): Promise<string> {
+  const [file, parent] = [join(temporaryFolder("bytes-"), "backup"), temporaryFolder("target-")];
+  writeFileSync(file, bytes);
+  const code = await codeOf(restoreInto(join(parent, "inner"), file, options));
+  expect(readdirSync(parent)).to.deep.equal([]);
+  return code;
+}
+
+const encrypted = (bytes: Uint8Array) => buffer(encrypt(Readable.from([bytes]), BACKUP.password, BACKUP.cost));
+
+/** Builds a backup as an attacker who knows its password could. Each entry is followed by one byte. */
+function forged(entries: readonly object[], manifest = {}, end: readonly null[] = [null]): Promise<Buffer> {
+  const record = (value: unknown): Buffer => {
+    const bytes = Buffer.from(`0000${JSON.stringify(value)}`);
+    bytes.writeUInt32BE(bytes.length - 4);
+    return bytes;
+  };
+  const head = { ...BUILD, program: "relayer", createdAt: "2027-01-31T09:00:00Z", config: "c", notes: [], ...manifest };
+  const files = [{ name: "c" }, ...entries].flatMap((entry) => [record({ size: 1, ...entry }), Buffer.from("x")]);
+  return encrypted(gzipSync(Buffer.concat([record(head), ...files, ...end.map(record)])));
+}
+
+describe("A backup", () => {
+  it("restores the same files in another folder, for their owner only", async () => {
+    const { folder, plan } = installation();
+    const file = await backUp(plan);
+    const restored = dirname(await restoreElsewhere(file));
+    expect(filesIn(restored)).to.deep.equal(filesIn(folder));
+    for (const path of [file, ...Object.keys(filesIn(restored)).map((name) => join(restored, name))])
+      expect(statSync(path).mode, path).to.equal(privateFileMode());
+  });
+
+  it("opens only with its password, which must not be short", async () => {
+    const { plan } = installation();
+    const bytes = readFileSync(await backUp(plan));
+    expect(await rejectionOf(bytes, { password: "another long password" })).to.equal("BACKUP_PASSWORD_INVALID");
+    expect(await codeOf(backUp(plan, { password: "short" }))).to.equal("BACKUP_PASSWORD_INVALID");
+  });
+
+  it("is encrypted correctly at every length around the end of a chunk", async () => {
+    for (const length of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
+      const plain = randomBytes(length);
+      const sealed = await encrypted(plain);
+      expect((await buffer(decrypt(Readable.from([sealed]), BACKUP.password))).equals(plain)).to.equal(true);
+      if (length > 16) expect(sealed.includes(plain.subarray(0, 16))).to.equal(false);
+    }
+  });
+
+  it("holds the committed state of a database that is being written to", async () => {
+    const { folder, plan } = installation((at) => database({ sqlite: join(at, "data/it's.sqlite") }));
+    const running = new LibsqlDatabase(join(folder, "data/it's.sqlite"));
+    running.exec("pragma journal_mode = wal; create table t (a text); insert into t values ('committed')");
+    running.exec("begin immediate; insert into t values ('open')");
+    const restored = dirname(await restoreElsewhere(await backUp(plan)));
+    running.exec("commit");
+    running.close();
+    const copy = new LibsqlDatabase(join(restored, "data/it's.sqlite"));
+    expect(copy.prepare("select a from t").all()).to.deep.equal([{ a: "committed" }]);
+    copy.close();
+    expect(readdirSync(join(folder, "data")).filter((name) => name.startsWith("."))).to.deep.equal([]);
+  });
+
+  it("moves files from outside the configuration's folder into it, and updates their settings", async () => {
+    const outside = write(temporaryFolder("outside-"), { "bsc.json": "deployment", "site/facts": "facts" });
+    const { folder, plan } = installation(() => [plainFiles(join(outside, "site/facts"))]);
+    const settings = {
+      chains: [{ deployment: join(outside, "bsc.json") }],
+      ...{ directory: join(outside, "site"), signer: { keystore: join(folder, "keys/a.json") } },
+    };
+    writeFileSync(plan.config, JSON.stringify(settings));
+    const config = await restoreElsewhere(await backUp(plan));
+    const { chains, directory, signer } = parse(readFileSync(config, "utf8")) as typeof settings;
+    const files = filesIn(dirname(config));
+    expect([chains[0]!.deployment, `${directory}/facts`, signer.keystore].map((name) => files[name])).to.deep.equal([
+      "deployment",
+      "facts",
+      "the keystore",
+    ]);
+  });
+
+  it("leaves out rebuildable data, and reports files that nothing declares", async () => {
+    const { folder, plan } = installation((at) => [rebuildable(join(at, "data/files/cache"))]);
+    write(folder, { "data/files/cache/a": "a", "data/new/b": "b" });
+    const file = join(temporaryFolder("backups-"), "backup");
+    const lines = await createBackup({ ...plan, directory: join(folder, "data") }, file, BACKUP);
+    expect(lines.filter((line) => line.startsWith("!"))).to.have.lengthOf(1);
+    expect(lines.at(-1)).to.contain(join(folder, "data/new/b"));
+    expect(filesIn(dirname(await restoreElsewhere(file)))).not.to.have.any.keys("data/files/cache/a", "data/new/b");
+  });
+
+  it("leaves out PostgreSQL only on request, and gives the commands for it without the password", async () => {
+    const { plan } = installation(() => database({ postgres: "postgres://ada:hunter2@db/games?password=hunter2" }));
+    const { code, message } = await failure(backUp(plan));
+    expect(code).to.equal("BACKUP_FAILED");
+    expect(message).to.contain("pg_dump --format=custom --file=games.dump --dbname='postgres://ada@db/games'");
+    const lines = await restoreInto(temporaryFolder("target-"), await backUp(plan, { localOnly: true }));
+    expect(lines.join()).to.contain("pg_restore").and.not.to.contain("hunter2");
+  });
+
+  it("leaves no file if it fails, and replaces none", async () => {
+    const shrunk: DataItem = { path: "", copy: () => [{ path: join(folder, "log"), size: 2, bytes: [Buffer.of(1)] }] };
+    const { folder, plan } = installation();
+    const backups = write(temporaryFolder("backups-"), { old: "old" });
+    const attempts = [
+      () => createBackup({ ...plan, items: [...plan.items, shrunk] }, join(backups, "new"), BACKUP),
+      () => createBackup(plan, join(backups, "old"), BACKUP),
+      () => (rmSync(join(folder, "keys/a.json")), createBackup(plan, join(backups, "new"), BACKUP)),
+    ];
+    for (const attempt of attempts) expect(await codeOf(attempt())).to.equal("BACKUP_FAILED");
+    expect(filesIn(backups)).to.deep.equal({ old: "old" });
+  });
+});
+
+describe("A restore", () => {
+  let [file, bytes] = ["", Buffer.alloc(0)];
+  before(async () => (bytes = readFileSync((file = await backUp(installation().plan)))));
+
+  it("changes nothing if a different file, or a database's journal, is in the way", async () => {
+    for (const name of ["relayer.yaml", "keys/a.json", "data/files/empty", "data/files/large-wal"]) {
+      const folder = write(temporaryFolder("target-"), { [name]: "the KEYSTORE" });
+      expect(await codeOf(restoreInto(folder, file)), name).to.equal("RESTORE_REFUSED");
+      expect(filesIn(folder)).to.deep.equal({ [name]: "the KEYSTORE" });
+    }
+  });
+
+  it("completes an interrupted restore", async () => {
+    const config = await restoreElsewhere(file);
+    const complete = filesIn(dirname(config));
+    rmSync(config);
+    await writeFile(`${config}.restoring`, "half");
+    await restoreInto(dirname(config), file);
+    expect(filesIn(dirname(config))).to.deep.equal(complete);
+  });
+
+  it("rejects a backup that is truncated, extended, changed or reordered", async () => {
+    const [one, two, three] = [1, 2, 3].map((chunks) => HEADER_BYTES + chunks * SEALED_CHUNK_BYTES);
+    const cut = [0, 10, HEADER_BYTES, one, three, bytes.length - 1].map((end) => bytes.subarray(0, end));
+    const changed = [0, 11, 15, 20, 40, 60, 100, 150_000, bytes.length - 1].map((at) =>
+      Buffer.from(bytes).fill(bytes[at]! ^ 2, at, at + 1),
+    );
+    const parts = [bytes.subarray(0, one), bytes.subarray(two, three), bytes.subarray(one, two), bytes.subarray(three)];
+    for (const damaged of [...cut, ...changed, Buffer.concat(parts), Buffer.concat([bytes, Buffer.of(0)])])
+      expect(await rejectionOf(damaged)).to.equal("BACKUP_DAMAGED");
+  });
+
+  it("rejects paths that leave the folder, links and malformed contents from someone who has the password", async () => {
+    const names = ["../a", "a/../../b", "/tmp/a", "..\\a", "a//b", "./c", "", "a\0b", "c", "c/d"];
+    const hostile = [
+      ...names.map((name) => forged([{ name }])),
+      ...[{ link: "/etc/passwd" }, { mode: 0o4755 }, { size: 2 ** 40 }, { size: -1 }].map((more) =>
+        forged([{ name: "a", ...more }]),
+      ),
+      ...[forged([], {}, []), forged([], {}, [null, null]), forged([], { config: "none" }), encrypted(randomBytes(99))],
+    ];
+    for (const [at, each] of hostile.entries()) {
+      // The configuration is restored under its name in the backup, so that `c/d` collides with it.
+      const config = join(temporaryFolder("target-"), "inner", "c");
+      expect(await rejectionOf(await each, { config }), `case ${at}`).to.equal("BACKUP_DAMAGED");
+      expect(readdirSync(dirname(dirname(config)))).to.deep.equal([]);
+    }
+    const harmless = join(temporaryFolder("bytes-"), "backup");
+    writeFileSync(harmless, await forged([{ name: "a/b" }]));
+    expect(filesIn(dirname(await restoreElsewhere(harmless)))).to.deep.equal({ "relayer.yaml": "x", "a/b": "x" });
+  });
+
+  it("rejects a backup of a newer format or release as such, and one of the other program", async () => {
+    const newer = Buffer.from(bytes);
+    newer.writeUInt32BE(2, 8);
+    createHash("sha256").update(newer.subarray(0, 48)).digest().copy(newer, 48, 0, 16);
+    expect(await rejectionOf(newer)).to.equal("DATA_TOO_NEW");
+    expect(await rejectionOf(await forged([], { version: "100.0.0", program: "future" }))).to.equal("DATA_TOO_NEW");
+    expect(await rejectionOf(bytes, { program: "site" })).to.equal("RESTORE_REFUSED");
+  });
+
+  it("only verifies the backup if it is asked to", async () => {
+    const config = join(temporaryFolder("target-"), "relayer.yaml");
+    expect((await checkBackup(file, { ...BACKUP, program: "relayer", config }))[0]).to.contain("5 files");
+    expect(existsSync(config)).to.equal(false);
+  });
+});

@@ -1,0 +1,83 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { sql } from "kysely";
+import { Store } from "../../relayer/store/store";
+import { openEngine } from "../../runtime/sql/openEngine";
+import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
+import { systemClock } from "../../runtime/systemClock";
+import { openTables as openIdentity } from "../../services/identity/records";
+import { IndexerStore } from "../../services/indexer/indexerStore";
+import { EventStore } from "../../services/nostr/storage/eventStore";
+import { openTables as openSponsor } from "../../services/sponsor/sponsorTables";
+import { codeOf } from "../support/expectError";
+import { startPostgres, type LocalPostgres } from "../support/store/postgres";
+import { temporaryFolder } from "../support/temporaryFolder";
+
+const ignore = (): void => undefined;
+
+async function using<Tables, Result>(at: StoreLocation, use: (engine: SqlEngine<Tables>) => Promise<Result>) {
+  const engine = openEngine<Tables>(at, ignore);
+  return use(engine).finally(() => engine.close());
+}
+
+/** Opens and closes each store as its service does, by the name of its version table. */
+const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> = {
+  schema_version: async (at) => (await Store.open(at)).close(),
+  sponsor_schema_version: (at) => using(at, openSponsor),
+  identity_schema_version: (at) => using(at, openIdentity),
+  nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
+  indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),
+};
+
+for (const kind of ["SQLite", "PostgreSQL"]) {
+  describe(`All stores in one ${kind} database`, () => {
+    let server: LocalPostgres | undefined;
+    let at: StoreLocation;
+    let engine: SqlEngine;
+    const run = async (text: string) => (await sql.raw(text).execute(engine.db)).rows;
+    const openAll = () => Promise.all(Object.values(STORES).map((open) => open(at)));
+
+    before(async () => {
+      server = kind === "SQLite" ? undefined : await startPostgres();
+      const sqlite = join(temporaryFolder("stores-"), "all.sqlite");
+      at = server === undefined ? { sqlite } : { postgres: await server.createDatabase("stores") };
+      engine = openEngine(at, ignore);
+      // Two processes of each service start at once on the empty database.
+      await Promise.all([openAll(), openAll()]);
+    });
+    after(async () => {
+      await engine?.close();
+      await server?.stop();
+    });
+
+    it("keep the rows that they had before they had a version", async () => {
+      const secrets = await run("select * from identity_secrets");
+      for (const table of Object.keys(STORES).slice(1)) await run(`drop table ${table}`);
+      await run("update indexer_identity set body = '9 0xchains'");
+      await run("insert into indexer_entities values ('order', '1', '{}')");
+      await run("insert into sponsor_gifts values ('0xada')");
+      await run("update nostr_count set number = 7");
+      await openAll();
+      expect(await run("select * from identity_secrets")).to.deep.equal(secrets);
+      expect(
+        await run(
+          "select id, owner, number from (select id from indexer_entities) as e, sponsor_gifts, (select number from nostr_count) as n",
+        ),
+      ).to.deep.equal([{ id: "1", owner: "0xada", number: 7n }]);
+    });
+
+    for (const [table, open] of Object.entries(STORES)) {
+      it(`reject a newer or a foreign migration in ${table}, and leave it as it is`, async () => {
+        await run(`insert into ${table} select max(version) + 1, 'later' from ${table}`);
+        const newer = await run(`select * from ${table}`);
+        expect(await codeOf(open(at))).to.equal("DATA_TOO_NEW");
+        expect(await run(`select * from ${table}`)).to.deep.equal(newer);
+        await run(`delete from ${table} where name = 'later'`);
+        await run(`update ${table} set name = 'foreign' where version = 1`);
+        expect(await codeOf(open(at))).to.equal("STORE_INCOMPATIBLE");
+        await run(`update ${table} set name = '1.0' where version = 1`);
+        await open(at);
+      });
+    }
+  });
+}

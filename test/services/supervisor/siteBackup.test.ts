@@ -1,0 +1,205 @@
+import { existsSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
+import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, getBytes, parseEther } from "ethers";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { GAMES } from "../../../protocol/api/siteNetwork";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import { BLOCK_BYTES } from "../../../protocol/files/cid";
+import { undeclaredFiles } from "../../../runtime/backup/dataItems";
+import { writeKeystore } from "../../../runtime/config/keystore";
+import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
+import { createLog } from "../../../runtime/log/log";
+import { uploadFiles } from "../../../sdk/files/uploadFiles";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { SERVICES } from "../../../services/supervisor/services";
+import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
+import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
+import { backUp, restoreElsewhere } from "../../support/backups";
+import { startInProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { failure } from "../../support/expectError";
+import { accountOf } from "../../support/localAccounts";
+import { openChat } from "../../support/scenes/chatScene";
+import { startLayer2 } from "../../support/scenes/layer2";
+import { until } from "../../support/scenes/operators";
+import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { running, type TasksFixture } from "../../tasks/support";
+
+const BOARD = Buffer.alloc(BLOCK_BYTES + 1, "<p>board");
+const PICTURE = fileIdOf(Buffer.from("picture"));
+const MANIFEST = Buffer.from(
+  JSON.stringify({
+    name: "Go",
+    line: "A game",
+    picture: PICTURE,
+    board: fileIdOf(BOARD),
+    tables: [{ seats: 2, moves: 9 }],
+  }),
+);
+const GIFT = parseEther("1");
+
+/** Returns every string in a value that is a path below a folder. */
+function pathsBelow(folder: string, value: unknown): readonly string[] {
+  if (typeof value === "string") return value.startsWith(folder + sep) ? [value] : [];
+  return typeof value === "object" && value !== null
+    ? Object.values(value).flatMap((each) => pathsBelow(folder, each))
+    : [];
+}
+
+describe("A site's backup", () => {
+  const sponsor = Wallet.createRandom();
+  const warnings: string[] = [];
+  const stops: (() => unknown)[] = [];
+  let fixture: TasksFixture;
+  let clients = 0;
+
+  const stopAll = async (): Promise<void> => {
+    for (const stop of stops.splice(0)) await stop();
+  };
+  before(async () => (fixture = await running()));
+  afterEach(stopAll);
+
+  async function newSite(rpcUrl: string, more = {}): Promise<SiteConfig> {
+    const folder = temporaryFolder("site-");
+    await writeKeystore(join(folder, "sponsor.json"), sponsor.privateKey, "password", { light: true });
+    writeFileSync(join(folder, "sponsor.password"), "password", { mode: 0o600 });
+    const place = async (settings = {}) => ({ port: await freePort(), ...settings });
+    const sender = { keystore: "sponsor.json", passwordFile: "sponsor.password" };
+    const settings = {
+      ...{ chains: [hardhatChain(fixture.file, rpcUrl)], stake: 0.1, pollMs: 20, peers: {} },
+      games: Object.fromEntries(GAMES.map((game) => [game, 1])),
+      sequencer: { sender: { privateKey: accountOf(8).privateKey } },
+      sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
+      keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
+      ...{ indexer: await place(), files: await place(), nostr: await place(), identity: await place() },
+    };
+    return siteOf({ ...settings, ...more }, folder);
+  }
+
+  /** Starts every service that stores data. The sequencer runs in this thread, so that it can use the chain's clock. */
+  async function start(site: SiteConfig): Promise<SequencerApi> {
+    const { store, rollup } = site.sequencer!;
+    const layer2 = await startLayer2(fixture.deployment, {}, { store, log: rollup!.sequencer!.directory });
+    stops.unshift(layer2.stop);
+    const sequencer = layer2.url;
+    const config = {
+      ...site,
+      sponsor: { ...site.sponsor, sequencer },
+      nostr: { ...site.nostr, sequencer, tokenSecretFile: undefined },
+    };
+    for (const [name, service] of Object.entries(SERVICES)) {
+      if (name === "sequencer" || name === "web") continue;
+      const end = new AbortController();
+      const log = createLog({ operator: name, level: "warn" }, { write: (line) => void warnings.push(line) });
+      const { parts, closables } = await service.start(config, log, end.signal);
+      const working = Promise.allSettled(parts.map((part) => part(end.signal)));
+      stops.unshift(async () => {
+        end.abort();
+        await working;
+        for (const { close } of closables) await close();
+      });
+    }
+    await until(
+      async () => (await fetch(`${urlOf(site.sponsor.relayer.api)}/ready`)).ok,
+      () => warnings.slice(-5).join(""),
+    );
+    return new SequencerApi(sequencer, fetch);
+  }
+
+  /** Asks for a gift with a token that is signed with `secret`, and returns the error code or "OK". */
+  async function fund(site: SiteConfig, secret: string, address: string): Promise<string> {
+    const authorization = `Bearer ${new Tokens(secret).issue(`client:${++clients}`, 60)}`;
+    const headers = { "content-type": "application/json", authorization };
+    const request = { method: "POST", headers, body: JSON.stringify({ address }) };
+    const response = await fetch(`${urlOf(site.sponsor.relayer.api)}/sponsor/fund`, request);
+    return ((await response.json()) as { readonly error?: string }).error ?? "OK";
+  }
+
+  const balanceOf = async (api: SequencerApi, { address }: { readonly address: string }) =>
+    (await api.accountsOf(address.toLowerCase()))[0]!.balances[0]!;
+
+  it("brings a running site back in an empty folder, although the site went on after it", async () => {
+    const endpoint = await startInProcessEndpoint();
+    const lost = await newSite(endpoint.url);
+    await setBalance(sponsor.address, parseEther("100"));
+    const { registry } = fixture.deployment.games!;
+    await registry.registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, `ipfs://${fileIdOf(MANIFEST).cid}`, 0);
+    const game = Number(await registry.gameCount());
+    const realm = { chainId: 31_337, rollup: lost.rollup.address };
+    const [ada, bob, eve] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
+    const jwks = async (site: SiteConfig) => (await fetch(`${urlOf(site.identity)}/identity/jwks`)).json();
+
+    let api = await start(lost);
+    const secret = loadTokenSecret(lost.tokenSecretFile);
+    await uploadFiles(urlOf(lost.files), [MANIFEST, BOARD], { game }, { pausesMs: [] });
+    expect(await fund(lost, secret, ada.address)).to.equal("OK");
+    const chat = await openChat(urlOf(lost.nostr), ada.privateKey, realm);
+    await chat.chat.bind(chat.sign).finally(chat.close);
+    const keys = await jwks(lost);
+    const backup = await backUp(siteBackupPlan(lost));
+
+    // After the backup, Bob gets a gift and gives most of it to Ada.
+    expect(await fund(lost, secret, bob.address)).to.equal("OK");
+    const [from, to] = [await balanceOf(api, bob), await balanceOf(api, ada)];
+    const signer = await walletSigner(bob, { ...realm, chainId: 31_337n });
+    const account = new L2Account(api, from.account, signer);
+    const transfer = { kind: "Transfer", from: from.index, to: to.index, amount: parseEther("0.95") } as const;
+    const [sent] = await api.submit([await account.signOnly(transfer, { receiver: getBytes(ada.address), asset: 0 })]);
+    await until(
+      async () => !["pending", "included"].includes((await api.receipt(sent!.hash))!.status),
+      () => "the transfer was not posted",
+    );
+    await stopAll();
+    expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);
+    renameSync(lost.directory, `${lost.directory}-lost`);
+
+    const config = await restoreElsewhere(backup, "site");
+    finishSiteRestore(config);
+    const site = loadSiteConfig(config);
+    expect([site.directory, existsSync(join(site.directory, "proxy"))]).to.deep.equal([
+      join(dirname(config), "data/site"),
+      true,
+    ]);
+    api = await start(site);
+    stops.push(endpoint.stop);
+    const board = await fetch(`${urlOf(site.files)}/files/${fileIdOf(BOARD).cid}`);
+    expect(Buffer.from(await board.arrayBuffer()).equals(BOARD)).to.equal(true);
+    expect(await jwks(site))
+      .to.deep.equal(keys)
+      .and.to.have.property("keys");
+    const again = await openChat(urlOf(site.nostr), ada.privateKey, realm);
+    stops.unshift(again.close);
+    expect(again.chat.state).to.equal("ready");
+    expect((await balanceOf(api, ada)).amount).to.equal(GIFT + transfer.amount);
+    expect([await fund(site, secret, bob.address), await fund(site, secret, eve.address)]).to.deep.equal([
+      "NO_GIFT",
+      "OK",
+    ]);
+  });
+
+  it("declares every path in the site's directory that a service is configured with", async () => {
+    const site = await newSite("http://127.0.0.1:1");
+    const declared = siteData(site).flatMap((item) => ("path" in item ? [item.path] : []));
+    // The indexer's directory is declared file by file.
+    const undeclared = pathsBelow(site.directory, site).filter((path) => !declared.includes(path));
+    expect([...new Set(undeclared)]).to.deep.equal([site.indexer.directory]);
+  });
+
+  it("is refused for PostgreSQL and S3, with one command for each", async () => {
+    const urls = { "https://games.s3.example": "https://s3.example", "http://minio:9000/games/": "http://minio:9000" };
+    for (const [url, endpoint] of Object.entries(urls)) {
+      const s3 = { url, accessKeyId: "id", secretFile: "sponsor.password" };
+      const site = await newSite("http://127.0.0.1:1", { postgres: "postgres://site@db/site", files: { s3 } });
+      const { code, message } = await failure(backUp(siteBackupPlan(site)));
+      expect([code, ...message.split("\n  ").slice(1)]).to.deep.equal([
+        "BACKUP_FAILED",
+        "pg_dump --format=custom --file=site.dump --dbname='postgres://site@db/site'",
+        `aws s3 sync --endpoint-url ${endpoint} --region us-east-1 s3://games bucket-backup`,
+      ]);
+    }
+  });
+});
