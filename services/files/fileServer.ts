@@ -232,6 +232,8 @@ export class FileServer {
   private async sweep(): Promise<void> {
     this.sweptAt = this.ports.clock.monotonic();
     try {
+      // Sites can share a bucket. If an upgraded one has saved a newer catalog, this throws before anything is deleted.
+      await this.catalog.stored();
       await this.space.sweep(this.catalog.isKnown);
       await this.catalog.save();
       this.notifiers.stored.notify();

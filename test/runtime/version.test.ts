@@ -23,7 +23,7 @@ async function outputOf(...args: string[]): Promise<string> {
     runCommand(new Command().action(() => serve({ operator: "test", level: "error" }, start)));`,
   );
   const env = { ...process.env, SOURCE_COMMIT: "3fa9c1d07b2e" };
-  return (await promisify(execFile)(process.execPath, ["--require", "tsx/cjs", script, ...args], { env })).stdout;
+  return (await promisify(execFile)(process.execPath, ["--import", "tsx", script, ...args], { env })).stdout;
 }
 
 describe("The version", () => {

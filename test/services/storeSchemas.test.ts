@@ -7,6 +7,7 @@ import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { openTables as openIdentity } from "../../services/identity/records";
 import { IndexerStore } from "../../services/indexer/indexerStore";
+import { openBarredSafes } from "../../services/keeper/apps/people/barredSafes";
 import { EventStore } from "../../services/nostr/storage/eventStore";
 import { openTables as openSponsor } from "../../services/sponsor/sponsorTables";
 import { codeOf } from "../support/expectError";
@@ -25,6 +26,7 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   schema_version: async (at) => (await Store.open(at)).close(),
   sponsor_schema_version: (at) => using(at, openSponsor),
   identity_schema_version: (at) => using(at, openIdentity),
+  keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
   indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),
 };

@@ -97,8 +97,6 @@ export class Catalog {
   async save(): Promise<void> {
     const text = this.text();
     if (!this.isKnown || text === this.saved) return;
-    // Sites can share a bucket, so one that was upgraded earlier may have replaced the catalog since it was opened.
-    await this.stored();
     await this.ports.bucket.put(STATE, Buffer.from(text));
     this.saved = text;
   }
@@ -141,7 +139,7 @@ export class Catalog {
   }
 
   /** Returns the saved catalog's text, which is empty if there is none. Throws DATA_TOO_NEW if its format is newer. */
-  private async stored(): Promise<string> {
+  async stored(): Promise<string> {
     const text = (await this.ports.bucket.get(STATE))?.toString() ?? "";
     requireKnownJson("The file server's catalog", text, VERSION);
     return text;

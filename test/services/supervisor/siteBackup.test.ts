@@ -10,19 +10,25 @@ import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { undeclaredFiles } from "../../../runtime/backup/dataItems";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
+import type { Started } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { startFiles } from "../../../services/files/startFiles";
+import { startIdentity } from "../../../services/identity/startIdentity";
+import { startIndexer } from "../../../services/indexer/startIndexer";
+import { startKeeper } from "../../../services/keeper/startKeeper";
+import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
 import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
 import { backUp, restoreElsewhere } from "../../support/backups";
-import { startInProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { failure } from "../../support/expectError";
 import { accountOf } from "../../support/localAccounts";
-import { openChat } from "../../support/scenes/chatScene";
+import { openChat, startChatRelay } from "../../support/scenes/chatScene";
 import { startLayer2 } from "../../support/scenes/layer2";
 import { until } from "../../support/scenes/operators";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
@@ -55,12 +61,14 @@ describe("A site's backup", () => {
   const warnings: string[] = [];
   const stops: (() => unknown)[] = [];
   let fixture: TasksFixture;
+  let endpoint: InProcessEndpoint;
   let clients = 0;
 
   const stopAll = async (): Promise<void> => {
     for (const stop of stops.splice(0)) await stop();
   };
-  before(async () => (fixture = await running()));
+  before(async () => ([fixture, endpoint] = [await running(), await startInProcessEndpoint()]));
+  after(() => endpoint.stop());
   afterEach(stopAll);
 
   async function newSite(rpcUrl: string, more = {}): Promise<SiteConfig> {
@@ -81,21 +89,26 @@ describe("A site's backup", () => {
   }
 
   /** Starts every service that stores data. The sequencer runs in this thread, so that it can use the chain's clock. */
-  async function start(site: SiteConfig): Promise<SequencerApi> {
+  async function start(site: SiteConfig): Promise<{ readonly api: SequencerApi; readonly relay: string }> {
     const { store, rollup } = site.sequencer!;
     const layer2 = await startLayer2(fixture.deployment, {}, { store, log: rollup!.sequencer!.directory });
     stops.unshift(layer2.stop);
-    const sequencer = layer2.url;
-    const config = {
-      ...site,
-      sponsor: { ...site.sponsor, sequencer },
-      nostr: { ...site.nostr, sequencer, tokenSecretFile: undefined },
+    const relay = await startChatRelay(dirname(site.nostr.keyFile), site.nostr.store);
+    stops.unshift(relay.close);
+    const log = createLog({ operator: "site", level: "warn" }, { write: (line) => void warnings.push(line) });
+    const contracts: Record<string, { readonly address: string } | undefined> = site.chains[0].deploymentFile.contracts;
+    const addressOf = async (name: string) => contracts[name]?.address;
+    const starters: Record<string, () => Promise<Started>> = {
+      sponsor: () => startSponsor({ ...site.sponsor, sequencer: layer2.url, games: [1] }, log),
+      keeper: () => startKeeper(site.keeper!, log),
+      indexer: () => startIndexer(site.indexer, log),
+      files: () => startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log),
+      identity: () => startIdentity(site.identity, log),
     };
-    for (const [name, service] of Object.entries(SERVICES)) {
-      if (name === "sequencer" || name === "web") continue;
-      const end = new AbortController();
-      const log = createLog({ operator: name, level: "warn" }, { write: (line) => void warnings.push(line) });
-      const { parts, closables } = await service.start(config, log, end.signal);
+    // A new service must be started here too, so that the test sees the files that it creates.
+    expect(SERVICES).to.have.all.keys(...Object.keys(starters), "sequencer", "nostr", "web");
+    for (const starter of Object.values(starters)) {
+      const [end, { parts, closables }] = [new AbortController(), await starter()];
       const working = Promise.allSettled(parts.map((part) => part(end.signal)));
       stops.unshift(async () => {
         end.abort();
@@ -107,7 +120,7 @@ describe("A site's backup", () => {
       async () => (await fetch(`${urlOf(site.sponsor.relayer.api)}/ready`)).ok,
       () => warnings.slice(-5).join(""),
     );
-    return new SequencerApi(sequencer, fetch);
+    return { api: new SequencerApi(layer2.url, fetch), relay: relay.origin };
   }
 
   /** Asks for a gift with a token that is signed with `secret`, and returns the error code or "OK". */
@@ -123,21 +136,19 @@ describe("A site's backup", () => {
     (await api.accountsOf(address.toLowerCase()))[0]!.balances[0]!;
 
   it("brings a running site back in an empty folder, although the site went on after it", async () => {
-    const endpoint = await startInProcessEndpoint();
     const lost = await newSite(endpoint.url);
     await setBalance(sponsor.address, parseEther("100"));
     const { registry } = fixture.deployment.games!;
     await registry.registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, `ipfs://${fileIdOf(MANIFEST).cid}`, 0);
     const game = Number(await registry.gameCount());
-    const realm = { chainId: 31_337, rollup: lost.rollup.address };
     const [ada, bob, eve] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
     const jwks = async (site: SiteConfig) => (await fetch(`${urlOf(site.identity)}/identity/jwks`)).json();
 
-    let api = await start(lost);
+    let { api, relay } = await start(lost);
     const secret = loadTokenSecret(lost.tokenSecretFile);
     await uploadFiles(urlOf(lost.files), [MANIFEST, BOARD], { game }, { pausesMs: [] });
     expect(await fund(lost, secret, ada.address)).to.equal("OK");
-    const chat = await openChat(urlOf(lost.nostr), ada.privateKey, realm);
+    const chat = await openChat(relay, ada.privateKey);
     await chat.chat.bind(chat.sign).finally(chat.close);
     const keys = await jwks(lost);
     const backup = await backUp(siteBackupPlan(lost));
@@ -145,7 +156,7 @@ describe("A site's backup", () => {
     // After the backup, Bob gets a gift and gives most of it to Ada.
     expect(await fund(lost, secret, bob.address)).to.equal("OK");
     const [from, to] = [await balanceOf(api, bob), await balanceOf(api, ada)];
-    const signer = await walletSigner(bob, { ...realm, chainId: 31_337n });
+    const signer = await walletSigner(bob, { chainId: 31_337n, rollup: lost.rollup.address });
     const account = new L2Account(api, from.account, signer);
     const transfer = { kind: "Transfer", from: from.index, to: to.index, amount: parseEther("0.95") } as const;
     const [sent] = await api.submit([await account.signOnly(transfer, { receiver: getBytes(ada.address), asset: 0 })]);
@@ -164,14 +175,13 @@ describe("A site's backup", () => {
       join(dirname(config), "data/site"),
       true,
     ]);
-    api = await start(site);
-    stops.push(endpoint.stop);
+    ({ api, relay } = await start(site));
     const board = await fetch(`${urlOf(site.files)}/files/${fileIdOf(BOARD).cid}`);
     expect(Buffer.from(await board.arrayBuffer()).equals(BOARD)).to.equal(true);
     expect(await jwks(site))
       .to.deep.equal(keys)
       .and.to.have.property("keys");
-    const again = await openChat(urlOf(site.nostr), ada.privateKey, realm);
+    const again = await openChat(relay, ada.privateKey);
     stops.unshift(again.close);
     expect(again.chat.state).to.equal("ready");
     expect((await balanceOf(api, ada)).amount).to.equal(GIFT + transfer.amount);
