@@ -77,7 +77,7 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
     await publish(drafted.filter((target) => target !== config));
     await publish(drafted.filter((target) => target === config));
     return [
-      `Restored ${drafted.length} files in ${dirname(config)} from ${describe(manifest)}.`,
+      `Restored ${describe(manifest)} into ${dirname(config)}.`,
       ...manifest.notes.map((note) => `! ${note}`),
       `Make sure that the old ${options.program} can never start again. Then run:`,
       `npm run ${options.program} -- run --config ${options.config}`,
