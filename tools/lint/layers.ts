@@ -30,12 +30,12 @@ const fromRoot = (path: string): string => relative(ROOT, path).replaceAll(sep, 
 
 /**
  * Explains why a file may not import `specifier`, or returns undefined if it may. Packages and the files in the
- * repository's root belong to no layer.
+ * repository's root belong to no layer. Every layer may import the root's `package.json`, which has the version.
  */
 export function layerViolation(file: string, specifier: string): string | undefined {
   const [source, target] = [fromRoot(file), fromRoot(resolve(dirname(file), specifier))];
   const [from, to] = [layerOf(source), layerOf(target)];
-  if (!specifier.startsWith(".") || !LAYERS.has(from)) return undefined;
+  if (!specifier.startsWith(".") || !LAYERS.has(from) || target === "package.json") return undefined;
   const allowed = new Set([from]);
   for (const layer of allowed) for (const below of LAYERS.get(layer) ?? []) allowed.add(below);
   if (!allowed.has(to)) return `${from} may not import ${to}: move what both need into a layer below both`;
