@@ -194,9 +194,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
     restoreMarker: join(directory, "sponsor", RESTORE_MARKER),
-    vault: chains[0].deploymentFile.contracts.RollupVault?.address as string,
-    names: chains[0].deploymentFile.contracts.Names?.address,
-    quests: chains[0].deploymentFile.contracts.GameQuests?.address as string,
+    ...sponsorContracts(chains[0].deploymentFile),
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
   const files = {
@@ -241,6 +239,12 @@ function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
     airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
 }
+
+const sponsorContracts = ({ contracts }: Deployed) => ({
+  vault: contracts.RollupVault?.address as string,
+  names: contracts.Names?.address,
+  quests: contracts.GameQuests?.address as string,
+});
 
 const visitorRpcOf = ({ visitorRpcUrl, endpoints }: SiteChain, { web }: SiteFile): VisitorRpcConfig => ({
   urls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],

@@ -147,7 +147,7 @@ describe("a new node of a rollup", function () {
     expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(3);
     expect(await files.paths())
       .to.include.members(paths)
-      .and.have.length(4);
+      .and.have.lengthOf(4);
   });
 
   it("waits for no peer that gives its snapshot without end", async () => {
