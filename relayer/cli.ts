@@ -5,6 +5,7 @@ import { withInitOptions, type InitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
+import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
 
@@ -210,5 +211,9 @@ withConfig(
 ).action((options: { readonly config: string; readonly own?: boolean }) =>
   evidence(configOf(options), options.own === true),
 );
+addBackupCommands(program, {
+  name: "relayer",
+  plan: async (config) => (await import("./app/relayerData")).relayerBackupPlan(config, process.env),
+});
 program.addCommand(keysCommand());
 runCommand(program);
