@@ -37,6 +37,8 @@ export interface ChainOptions {
    * BSC.
    */
   readonly retainedStates?: number;
+  /** A hard fork of the home chain. Default: none. */
+  readonly fork?: EndpointRules["fork"];
 }
 
 const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
@@ -46,9 +48,10 @@ const REMOTE_CHAIN_ID = 31_338;
 const SPARE_ACCOUNT = 9;
 
 /** Starts the home chain behind an endpoint that behaves like BSC's. */
-export async function startHome({ blockTime, retainedStates, useAnvil = false }: ChainOptions): Promise<ChainNode> {
+export async function startHome(options: ChainOptions): Promise<ChainNode> {
+  const { blockTime, retainedStates, fork, useAnvil = false } = options;
   const common = { chainId: HOME_CHAIN_ID, blockTime };
-  const rules = { ...HOME_RULES, ...(retainedStates !== undefined && { retainedStates }) };
+  const rules = { ...HOME_RULES, fork, ...(retainedStates !== undefined && { retainedStates }) };
   const node = await (useAnvil
     ? startAnvil({ ...common, retainedStates: rules.retainedStates, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode({ ...common, baseFee: 0 }));

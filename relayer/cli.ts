@@ -34,7 +34,9 @@ async function doctor(config: RelayerConfig): Promise<number> {
     prompt: terminalPrompt(),
     warn: (message, context) => warnings.push(`! ${String(context.path)}: ${message}`),
   };
-  return reportFindings(await diagnose(config, keys, new AbortController().signal), warnings);
+  const { signal } = new AbortController();
+  warnings.push(...(await (await import("./app/hardForks")).forkWarnings(config.chains, signal)));
+  return reportFindings(await diagnose(config, keys, signal), warnings);
 }
 
 async function status(config: RelayerConfig): Promise<number> {

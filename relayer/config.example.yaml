@@ -58,7 +58,8 @@ chains:
       - { url: "https://site1.moralis-nodes.com/bsc/<key>", operator: moralis }
     # Number of RPC providers that must agree. Defaults to more than half of them.
     quorum: 2
-    # Block tag that counts as final, either `finalized` or `safe`. Local chains also accept `latest`.
+    # Block tag that counts as final, either `finalized` or `safe`. Local chains also accept `latest`. A validator must
+    # use `finalized` on a home chain whose votes it does not verify, because a reorg there would get it slashed.
     # finality: finalized
     # Settings of the light client, which verifies BSC's finality from the votes of BSC's own validators. No role
     # starts on BSC or its testnet without them. Omit them on other chains, which have no such votes.
@@ -69,6 +70,13 @@ chains:
     # votes:
     #   trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"
     #   epochLength: 1000
+    # Hard forks in addition to the built-in ones, each with its activation time in Unix seconds. An entry ends the
+    # warnings about an unknown fork, and overrides a built-in fork with the same name. Give `epochLength` and
+    # `voteInterval` only if the fork changes them. See docs/guides/operate/hard-forks.md.
+    # forks: [{ name: Example, time: 1900000000, epochLength: 2000, voteInterval: 2 }]
+    # Stops verifying BSC's votes, and trusts a quorum of RPC providers as on other chains. Use this only while a hard
+    # fork keeps the light client from working. It requires two providers, or only your own nodes.
+    # quorumFallback: false
     # Interval between polls for new contract events, in milliseconds. While there are no events, the finalized block
     # is read on every 20th poll, and at least every ten seconds.
     # pollMs: 450

@@ -90,7 +90,8 @@ export class BlockTranslator {
   }
 }
 
-function fieldsOf({ hash, parentHash, extraData, mixHash, timestamp }: VotedBlock): Readonly<Record<string, string>> {
+function fieldsOf(block: VotedBlock): Readonly<Record<string, string>> {
+  const { hash, parentHash, extraData, mixHash, timestamp, added } = block;
   const milliTimestamp = toQuantity(1_000 * timestamp + Number(mixHash));
-  return { hash, parentHash, extraData, mixHash, milliTimestamp };
+  return { hash, parentHash, extraData, mixHash, milliTimestamp, ...added };
 }

@@ -180,6 +180,8 @@ export class BscEndpoint {
         return toQuantity(rules.minPrice + chain.head.baseFee);
       case "eth_maxPriorityFeePerGas":
         return toQuantity(rules.minPrice);
+      case "eth_config":
+        return forkConfig(rules, (await chain.follow()).timestamp);
       case "parlia_getFinalizedNumber":
         return (await chain.follow()).proven;
       case "eth_sendRawTransaction":
@@ -207,6 +209,12 @@ export class BscEndpoint {
     await checkStateAge(this.node, chain, rules.retainedStates, method, params);
     return undefined;
   }
+}
+
+/** Returns the activation times in an `eth_config` response (EIP-7910), given the latest block's timestamp. */
+function forkConfig({ fork }: EndpointRules, now: number): object {
+  const next = fork !== undefined && fork.time > now ? { activationTime: fork.time } : null;
+  return { current: { activationTime: next === null ? (fork?.time ?? 0) : 0 }, next, last: next };
 }
 
 /**

@@ -2,6 +2,7 @@ import { concat, encodeRlp, getBytes, hexlify, keccak256, toBeArray, toBeHex, to
 import { headerHash, type RpcHeader } from "../../protocol/proofs/blockHeader";
 import type { Checkpoint } from "../../protocol/bsc/extraData";
 import { firstTarget } from "../../protocol/bsc/finality";
+import type { Fork } from "../../protocol/bsc/forks";
 import { aggregateSignature, testValidators, type TestValidator } from "./testValidators";
 import { rosterOf } from "./roster";
 
@@ -15,6 +16,13 @@ export interface EpochRules {
    * in rotation. The votes for all other blocks appear in the next header.
    */
   readonly lateEvery: number;
+  readonly fork?: SimulatedFork | undefined;
+}
+
+/** A hard fork of a local chain. */
+export interface SimulatedFork extends Fork {
+  /** Set to true to add Amsterdam's fields to the headers. */
+  readonly hasAmsterdamFields?: boolean;
 }
 
 /**
@@ -29,6 +37,10 @@ export interface VotedBlock extends Checkpoint {
   /** The block's Unix time, in seconds. */
   readonly timestamp: number;
   readonly baseFee: bigint;
+  /** The header fields that the fork adds. */
+  readonly added: Readonly<Record<string, string>>;
+  readonly epochLength: number;
+  readonly voteInterval: number;
   /** The previous validator set and the newest one. */
   readonly sets: readonly VoterSet[];
   readonly offline: number;
@@ -46,7 +58,7 @@ export interface VotedBlock extends Checkpoint {
 interface PendingVotes {
   readonly rlp: string;
   readonly target: Checkpoint;
-  /** The number of the block whose header will contain these votes. */
+  /** The number of the first block whose header can contain these votes. */
   readonly due: number;
   /** The number of the latest block that is final once these votes are counted. */
   readonly proven: number;
@@ -85,9 +97,11 @@ function validatorsOf(miner: string): readonly TestValidator[] {
 export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules: EpochRules): VotedBlock {
   const number = Number(header.number);
   const timestamp = Number(header.timestamp);
-  const isEpoch = number % rules.epochLength === 0;
+  const { added, epochLength, voteInterval } = forkedRules(header, parent, rules);
+  const isEpoch = number % epochLength === 0;
   const sets = isEpoch ? [...(parent?.sets.slice(-1) ?? []), nextSet(header, parent, rules)] : (parent?.sets ?? []);
-  const votes = parent?.pending?.due === number ? parent.pending : undefined;
+  const votes =
+    number % voteInterval === 0 && (parent?.pending?.due ?? Infinity) <= number ? parent?.pending : undefined;
   const extraData = concat([
     VANITY,
     isEpoch ? announcementOf(sets.at(-1)?.validators ?? [], rules.turnLength) : "0x",
@@ -100,9 +114,10 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
     extraData,
     mixHash: toBeHex(millisecondsAfter(parent, timestamp), 32),
   };
-  const hash = headerHash({ ...header, ...shown });
+  const hash = headerHash({ ...header, ...shown, ...added });
   const block = {
     ...shown,
+    ...{ added, epochLength, voteInterval },
     number,
     hash,
     timestamp,
@@ -116,11 +131,28 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
 }
 
 /**
+ * Returns what the fork changes for a block. As on BSC, the header and the vote interval change at the activation time.
+ * The epoch length changes at the first multiple of the new length whose parent belongs to the fork.
+ */
+function forkedRules(
+  { number, timestamp, hash }: RpcHeader,
+  parent: VotedBlock | undefined,
+  { fork, epochLength: first }: EpochRules,
+): Pick<VotedBlock, "added" | "epochLength" | "voteInterval"> {
+  const before = parent?.epochLength ?? first;
+  if (fork === undefined || Number(timestamp) < fork.time) return { added: {}, epochLength: before, voteInterval: 1 };
+  const { epochLength = first, voteInterval = 1 } = fork;
+  const switches = (parent?.timestamp ?? 0) >= fork.time && Number(number) % epochLength === 0;
+  const added = { blockAccessListHash: keccak256(String(hash)), slotNumber: String(number) };
+  return { added: fork.hasAmsterdamFields ? added : {}, epochLength: switches ? epochLength : before, voteInterval };
+}
+
+/**
  * Returns the number of the finalized block while the given block is the latest one. This counts votes that validators
  * have already cast but that will only appear in the next header.
  */
-export function finalBehind({ number, pending, proven }: VotedBlock): number {
-  return pending?.target.number === number && pending.due === number + 1 ? pending.proven : proven;
+export function finalBehind({ number, pending, proven, voteInterval }: VotedBlock): number {
+  return pending?.target.number === number && pending.due === number + voteInterval ? pending.proven : proven;
 }
 
 /**
@@ -128,17 +160,18 @@ export function finalBehind({ number, pending, proven }: VotedBlock): number {
  * only contain votes that reach that quorum.
  */
 function votesFor(block: Omit<VotedBlock, "pending">, { lateEvery }: EpochRules): PendingVotes | undefined {
-  const { number, hash, sets, offline, justified: source } = block;
+  const { number, hash, sets, offline, justified: source, voteInterval } = block;
   const { validators } = sets.findLast(({ from }) => from <= number) as VoterSet;
   const voters = validators.slice(offline);
-  if (number === 0 || 3 * voters.length < 2 * validators.length) return undefined;
+  if (number === 0 || number % voteInterval !== 0 || 3 * voters.length < 2 * validators.length) return undefined;
   const data = [toBeArray(source.number), source.hash, toBeArray(number), hash];
   const bits = ((1n << BigInt(voters.length)) - 1n) << BigInt(offline);
+  const delay = number % lateEvery === 0 ? LATEST_VOTES - ((number / lateEvery - 1) % LATEST_VOTES) : 1;
   return {
     rlp: encodeRlp([toBeArray(bits), aggregateSignature(voters, getBytes(keccak256(encodeRlp(data)))), data, "0x"]),
     target: { number, hash },
-    due: number + (number % lateEvery === 0 ? LATEST_VOTES - ((number / lateEvery - 1) % LATEST_VOTES) : 1),
-    proven: source.number === number - 1 ? source.number : block.proven,
+    due: number + Math.max(delay, voteInterval),
+    proven: source.number === number - voteInterval ? source.number : block.proven,
   };
 }
 

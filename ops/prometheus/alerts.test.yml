@@ -162,6 +162,64 @@ tests:
             exp_annotations:
               summary: No recent finalized block was seen on chain 56
               runbook: docs/guides/operate/runbook.md#finalitystalled
+  - name: LightClientStopped fires
+    interval: 1m
+    input_series:
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="watcher",code="TRUST_EXPIRED"}
+        values: 0x10 6+6x30
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: LightClientStopped
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: LightClientStopped
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              instance: relayer:7400
+            exp_annotations:
+              summary: The light client has no BSC validator set that it can trust
+              runbook: docs/guides/operate/runbook.md#lightclientstopped
+  - name: UnknownForkAhead fires
+    interval: 1m
+    input_series:
+      - series: relayer_unknown_fork_timestamp_seconds{job="relayer",instance="relayer:7400",chain="56"}
+        values: 0x10 1900000000x30
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: UnknownForkAhead
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: UnknownForkAhead
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: relayer
+              instance: relayer:7400
+              chain: "56"
+            exp_annotations:
+              summary: Chain 56 has scheduled a hard fork that this version does not know
+              runbook: docs/guides/operate/runbook.md#unknownforkahead
+  - name: QuorumFallbackActive fires
+    interval: 1m
+    input_series:
+      - series: relayer_quorum_fallback{job="relayer",instance="relayer:7400",chain="56"}
+        values: 0x10 1x30
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: QuorumFallbackActive
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: QuorumFallbackActive
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: relayer
+              instance: relayer:7400
+              chain: "56"
+            exp_annotations:
+              summary: RPC providers are trusted instead of validator votes on chain 56
+              runbook: docs/guides/operate/runbook.md#quorumfallbackactive
   - name: EndpointFails fires
     interval: 1m
     input_series:

@@ -86,6 +86,31 @@ groups:
         annotations:
           summary: "No recent finalized block was seen on chain {{ $labels.chain }}"
           runbook: docs/guides/operate/runbook.md#finalitystalled
+      - alert: LightClientStopped
+        expr: >-
+          sum by (instance, service) (increase(relayer_rejections_total{code="TRUST_EXPIRED"}[2m])) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The light client has no BSC validator set that it can trust"
+          runbook: docs/guides/operate/runbook.md#lightclientstopped
+      - alert: UnknownForkAhead
+        expr: >-
+          relayer_unknown_fork_timestamp_seconds > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Chain {{ $labels.chain }} has scheduled a hard fork that this version does not know"
+          runbook: docs/guides/operate/runbook.md#unknownforkahead
+      - alert: QuorumFallbackActive
+        expr: >-
+          relayer_quorum_fallback > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "RPC providers are trusted instead of validator votes on chain {{ $labels.chain }}"
+          runbook: docs/guides/operate/runbook.md#quorumfallbackactive
       - alert: EndpointFails
         expr: >-
           increase(relayer_endpoint_errors_total{code!="endpoint_disagreed"}[15m]) > 60

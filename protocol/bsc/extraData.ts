@@ -35,6 +35,8 @@ const VANITY_BYTES = 32;
 const SEAL_BYTES = 65;
 const ADDRESS_BYTES = 20;
 const KEY_BYTES = 48;
+/** The lowest first byte of an RLP list. The number of validators is below it, because the vote bitmap has 64 bits. */
+const RLP_LIST = 0xc0;
 
 /**
  * Parses the `extraData` of a BSC block header, which contains in order:
@@ -42,17 +44,19 @@ const KEY_BYTES = 48;
  * - In an epoch header only, the number of validators, each one's address and BLS key, and the turn length.
  * - The validators' votes, encoded as RLP.
  * - The block producer's signature.
+ *
+ * The first byte after the vanity shows whether the header is an epoch header, so parsing needs no epoch length.
  * @throws FinalityError with the code `MALFORMED` if the data is not in this format.
  */
-export function parseExtraData(
-  header: RpcHeader,
-  isEpoch: boolean,
-): { readonly announcement: Announcement | undefined; readonly votes: Votes | undefined } {
+export function parseExtraData(header: RpcHeader): {
+  readonly announcement: Announcement | undefined;
+  readonly votes: Votes | undefined;
+} {
   try {
     const extra = getBytes(String(header.extraData));
     if (extra.length < VANITY_BYTES + SEAL_BYTES) throw new RangeError("the extra data is too short");
     const content = extra.subarray(VANITY_BYTES, extra.length - SEAL_BYTES);
-    if (!isEpoch) return { announcement: undefined, votes: parseVotes(content) };
+    if ((content[0] ?? RLP_LIST) >= RLP_LIST) return { announcement: undefined, votes: parseVotes(content) };
     const { announcement, rest } = parseAnnouncement(content);
     return { announcement, votes: parseVotes(rest) };
   } catch (cause) {

@@ -3,16 +3,10 @@ import { hashesTo, type RpcHeader } from "../proofs/blockHeader";
 import type { BlsKeys, ParseBlsKeys } from "./blsKeys";
 import { parseExtraData, type Announcement, type Checkpoint, type Votes } from "./extraData";
 import { FinalityError } from "./finalityError";
+import { BSC_RULES, epochLengthsFrom, voteIntervalAt, type Schedule } from "./forks";
 
-export interface BscRules {
-  /** The number of blocks in a BSC epoch. The validator set is announced once per epoch. */
-  readonly epochLength: number;
-  /** The number of blocks between two votes. It is 1, and becomes 2 once BEP-667 is active. */
-  readonly voteInterval: number;
-}
-
-/** BSC's rules since the Maxwell hardfork. */
-export const BSC_RULES: BscRules = { epochLength: 1_000, voteInterval: 1 };
+/** An upper bound on the time between two blocks that are one vote interval apart, in seconds. */
+const VOTE_SECONDS = 60;
 
 /** The number of validator sets to retain, which covers more than five days. */
 const RETAINED_SETS = 1_024;
@@ -44,6 +38,8 @@ interface FollowedSet {
  */
 export class BscFinality {
   private readonly sets: FollowedSet[] = [];
+  /** The trusted header, or the last one that was passed to {@link follow}. */
+  private followed: RpcHeader;
 
   /**
    * Starts from an epoch header whose hash the caller trusts. The size of the previous validator set is unknown, so
@@ -55,7 +51,7 @@ export class BscFinality {
     trusted: RpcHeader,
     trustedHash: string,
     private readonly parseKeys: ParseBlsKeys,
-    private readonly rules: BscRules = BSC_RULES,
+    private readonly schedule: Schedule = [BSC_RULES],
   ) {
     const epoch = numberOf(trusted);
     if (!hashesTo(trusted, trustedHash)) {
@@ -64,7 +60,9 @@ export class BscFinality {
         `the header of block ${epoch} does not have the trusted hash ${trustedHash}`,
       );
     }
-    const announcement = this.announcementIn(trusted);
+    const { announcement } = parseExtraData(trusted);
+    if (announcement === undefined) throw notAnEpoch(epoch);
+    this.followed = trusted;
     const { validators, turnLength } = announcement;
     // The genesis set votes from the first block on.
     this.add(announcement, epoch, epoch === 0 ? 0 : firstTarget(epoch, validators.length, turnLength));
@@ -75,9 +73,19 @@ export class BscFinality {
     return this.newest.epoch;
   }
 
-  /** The block number of the epoch header that must be passed to {@link follow} next. */
+  /**
+   * The number of the header that must be passed to {@link follow} next. Around a change of the epoch length, this is
+   * the next header that is an epoch header under either length.
+   */
   get nextEpoch(): number {
-    return this.newest.epoch + this.rules.epochLength;
+    return this.epochsAhead(1)[0] as number;
+  }
+
+  /** Predicts the next `count` values of {@link nextEpoch}. After a fork, some of them may be skipped. */
+  epochsAhead(count: number): readonly number[] {
+    const lengths = epochLengthsFrom(this.schedule, timeOf(this.followed));
+    let number = numberOf(this.followed);
+    return Array.from({ length: count }, () => (number += Math.min(...lengths.map((each) => each - (number % each)))));
   }
 
   /** First block whose finality the known sets can prove. */
@@ -88,21 +96,24 @@ export class BscFinality {
   /**
    * Verifies the votes in the header `carrier`, and returns the block that they finalize. The other fields of `carrier`
    * are not verified.
+   * @param final The header of the finalized block. It is required once the vote interval is above 1, because only its
+   * verified timestamp shows that the fork is active. Before the fork, votes that skip a block finalize nothing.
    * @throws FinalityError if the votes are missing, invalid or finalize no block.
    */
-  finalBy(carrier: RpcHeader): Checkpoint {
+  finalBy(carrier: RpcHeader, final?: RpcHeader): Checkpoint {
     const votes = this.votesIn(carrier);
     this.verify(votes);
+    this.requireFinalizing(votes, final !== undefined && hashesTo(final, votes.source.hash) ? timeOf(final) : 0);
     return votes.source;
   }
 
   /**
-   * Returns the number of the block that {@link finalBy} would return, without verifying the votes. The validator sets
+   * Returns the block that {@link finalBy} would return, without verifying the votes. The validator sets
    * up to that block must be added with {@link follow} before the votes can be verified.
    * @throws FinalityError if the votes are missing, malformed or finalize no block.
    */
-  claimedBy(carrier: RpcHeader): number {
-    return this.votesIn(carrier).source.number;
+  claimedBy(carrier: RpcHeader): Checkpoint {
+    return this.votesIn(carrier).source;
   }
 
   /**
@@ -115,7 +126,9 @@ export class BscFinality {
    * @throws FinalityError if the header is not proven to be final.
    */
   prove(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
-    const final = this.finalBy(carrier);
+    const votes = this.votesIn(carrier);
+    this.verify(votes);
+    const final = votes.source;
     if (final.number < numberOf(header)) {
       throw new FinalityError(
         "EARLIER_BLOCK",
@@ -132,12 +145,13 @@ export class BscFinality {
         `the headers do not link this block to the finalized block ${final.hash}`,
       );
     }
+    this.requireFinalizing(votes, timeOf(chain.at(-1) as RpcHeader));
     return hashes[0];
   }
 
   /**
-   * Verifies that the next epoch header is final, as {@link prove} does, and adds the validator set that it announces.
-   * Returns the header's hash.
+   * Verifies that the next epoch header is final, as {@link prove} does, and adds the validator set that it announces,
+   * if any. Returns the header's hash.
    * @throws FinalityError if the header is not the next epoch header, or is not proven to be final.
    */
   follow(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
@@ -145,7 +159,9 @@ export class BscFinality {
     if (number !== this.nextEpoch) throw notAnEpoch(number);
     const hash = this.prove(header, carrier, descendants);
     const { size, turnLength } = this.newest;
-    this.add(this.announcementIn(header), number, firstTarget(number, size, turnLength));
+    const { announcement } = parseExtraData(header);
+    if (announcement !== undefined) this.add(announcement, number, firstTarget(number, size, turnLength));
+    this.followed = header;
     return hash;
   }
 
@@ -153,28 +169,28 @@ export class BscFinality {
     return this.sets[this.sets.length - 1] as FollowedSet;
   }
 
-  private isEpoch(number: number): boolean {
-    return number % this.rules.epochLength === 0;
-  }
-
   private votesIn(carrier: RpcHeader): Votes {
-    const number = numberOf(carrier);
-    const { votes } = parseExtraData(carrier, this.isEpoch(number));
-    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} contains no votes`);
-    const { source, target } = votes;
-    if (target.number !== source.number + this.rules.voteInterval) {
-      throw new FinalityError(
-        "NOT_ADJACENT",
-        `the votes finalize no block, because blocks ${source.number} and ${target.number} are not adjacent`,
-      );
-    }
+    const { votes } = parseExtraData(carrier);
+    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${numberOf(carrier)} contains no votes`);
+    this.requireAdjacent(votes, timeOf(carrier));
     return votes;
   }
 
-  private announcementIn(header: RpcHeader): Announcement {
-    const number = numberOf(header);
-    if (!this.isEpoch(number)) throw notAnEpoch(number);
-    return parseExtraData(header, true).announcement as Announcement;
+  /** Throws unless the votes finalize their source block, whose verified timestamp is `time`. */
+  private requireFinalizing(votes: Votes, time: number): void {
+    this.requireAdjacent(votes, time);
+    // A fork that shortens the interval may have activated before the target block.
+    this.requireAdjacent(votes, time + VOTE_SECONDS);
+  }
+
+  /** Throws unless the target is the next block after the source that validators could vote for at this time. */
+  private requireAdjacent({ source, target }: Votes, time: number): void {
+    const distance = target.number - source.number;
+    if (distance > 0 && distance <= voteIntervalAt(this.schedule, time)) return;
+    throw new FinalityError(
+      "NOT_ADJACENT",
+      `the votes finalize no block, because blocks ${source.number} and ${target.number} are not adjacent`,
+    );
   }
 
   private add({ validators, turnLength }: Announcement, epoch: number, from: number): void {
@@ -215,6 +231,7 @@ export class BscFinality {
 }
 
 const numberOf = (header: RpcHeader): number => Number(header.number);
+const timeOf = (header: RpcHeader): number => Number(header.timestamp);
 
 const notAnEpoch = (number: number): FinalityError =>
   new FinalityError("NOT_AN_EPOCH", `block ${number} is not the expected BSC epoch header`);

@@ -4,6 +4,7 @@ export type FinalityErrorCode =
   | "NOT_ADJACENT"
   | "EARLIER_BLOCK"
   | "SET_UNKNOWN"
+  | "UNTRUSTED_SET"
   | "TOO_FEW_VOTES"
   | "SIGNATURE_INVALID"
   | "BLOCK_HASH_MISMATCH"

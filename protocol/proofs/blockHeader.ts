@@ -32,7 +32,19 @@ const OPTIONAL: readonly (readonly [string, Kind])[] = [
   ["excessBlobGas", "quantity"],
   ["parentBeaconBlockRoot", 32],
   ["requestsHash", 32],
+  // Amsterdam (EIP-7928 and EIP-7843).
+  ["blockAccessListHash", 32],
+  ["slotNumber", "quantity"],
 ];
+
+/** Matches the fields of a JSON-RPC block that are not part of the hashed header. */
+const UNHASHED = /^(hash|size|totalDifficulty|milliTimestamp|transactions|uncles|withdrawals)$/;
+
+/** Returns the names of a block's fields that this version does not know. A hard fork may have added them. */
+export function unknownFields(header: RpcHeader): readonly string[] {
+  const known = new Set([...REQUIRED, ...OPTIONAL].map(([name]) => name));
+  return Object.keys(header).filter((name) => header[name] !== null && !known.has(name) && !UNHASHED.test(name));
+}
 
 function hasLength(value: string, kind: Kind): boolean {
   const digits = value.length - 2;

@@ -5,8 +5,8 @@ import type { ChainConfig } from "../config/config";
  * Describes the RPC providers that the relayer must trust for a chain's state. Returns undefined for local chains, and
  * for chains such as BSC whose state is verified from validator votes.
  */
-export function endpointTrust({ chainId, endpoints, quorum, votes }: ChainConfig): string | undefined {
-  if (votes !== undefined || isBsc(chainId) || isLocalChain(chainId)) return undefined;
+export function endpointTrust({ chainId, endpoints, quorum, votes, quorumFallback }: ChainConfig): string | undefined {
+  if (!quorumFallback && (votes !== undefined || isBsc(chainId) || isLocalChain(chainId))) return undefined;
   const operators = [...new Set(endpoints.map(({ operator }) => operator))].join(", ");
   if (endpoints.every(({ own }) => own)) return `only your own nodes (${operators})`;
   return `RPC providers, of which ${quorum} must agree (${operators})`;

@@ -9,6 +9,7 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { validateConflicts, type ConfigRule } from "../config/configConflicts";
 import { withDeployments, type ConfigDocument } from "../config/configDocument";
 import { documentSchema, sequencerSchema, type ConfigFile } from "../config/configSchema";
+import { forksOf } from "../config/finalityConfig";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
 import { validateCassini } from "../cassini/cassiniConfig";
@@ -75,6 +76,8 @@ export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig 
   const endpoints = rpcUrls.map(endpointOf);
   return {
     ...rest,
+    ...(given.quorumFallback && { votes: undefined }),
+    forks: forksOf(given.chainId, given.forks),
     finalWithinSeconds: finalWithinSeconds ?? usualFinality(given.chainId),
     gateway: contracts.Gateway.address,
     startBlock: BigInt(contracts.Gateway.block),

@@ -2,6 +2,7 @@ import { failureCode } from "../../runtime/errors";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { ChainAccess } from "./chainAccess";
+import { watchForks } from "./hardForks";
 import { LaneLatency } from "./laneLatency";
 import { readOwnValidator } from "./ownValidator";
 import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
@@ -79,7 +80,9 @@ export function startMonitor(
     signer: context.signer?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
-  return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };
+  const run = async (signal: AbortSignal): Promise<void> =>
+    void (await Promise.all([monitor(deps, signal), watchForks(seen.chains, context, signal)]));
+  return { readiness: () => readiness.report(), run };
 }
 
 /**

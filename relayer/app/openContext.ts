@@ -66,14 +66,14 @@ async function loadKeys({ roles, send, signer, sender }: RelayerConfig, options:
 }
 
 /**
- * Throws CONFIG_INVALID if a BSC chain has no trusted block. The relayer never trusts BSC's RPC endpoints and instead
- * verifies validator votes starting from that block. A process without roles is exempt, because it does not read any
- * chain.
+ * Throws CONFIG_INVALID if a BSC chain has no trusted block, from which the relayer verifies validator votes. BSC's RPC
+ * endpoints are trusted only if the operator sets `quorumFallback`. A process without roles is exempt, because it does
+ * not read any chain.
  */
 function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
   if (!Object.values(roles).some(Boolean)) return;
-  for (const { name, chainId, votes } of chains) {
-    if (votes !== undefined || !isBsc(chainId)) continue;
+  for (const { name, chainId, votes, quorumFallback } of chains) {
+    if (votes !== undefined || quorumFallback || !isBsc(chainId)) continue;
     throw new RelayerError(
       "CONFIG_INVALID",
       `chains[${name}].votes.trustedBlock is missing. Run \`relayer doctor\` to get a recent BSC block hash, ` +
@@ -94,6 +94,9 @@ function readerOf(
     finality: chain.finality,
     votes: chain.votes && {
       ...chain.votes,
+      forks: chain.forks,
+      onRecovered: (epochs) =>
+        log.warn({ chain: chain.name, ...epochs }, "light client recovered from a pause in votes"),
       memory: store.followedEpochs.memoryOf(chain.chainId),
       clock: systemClock,
     },

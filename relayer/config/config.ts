@@ -1,3 +1,4 @@
+import type { Fork } from "../../protocol/bsc/forks";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainEndpoint } from "../../runtime/config/endpointRules";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
@@ -16,6 +17,10 @@ export interface ChainConfig {
    * endpoints are trusted.
    */
   readonly votes?: { readonly trustedBlock: string; readonly epochLength?: number | undefined } | undefined;
+  /** The built-in and configured hard forks, in order of activation. */
+  readonly forks: readonly Fork[];
+  /** True if the operator chose to trust an RPC quorum on a chain with validator votes. `votes` is then undefined. */
+  readonly quorumFallback: boolean;
   readonly gateway: string;
   readonly registry: string | undefined;
   /** The address of the `Liveness` contract. If undefined, this relayer sends no liveness transactions. */

@@ -1,6 +1,7 @@
 import { formatUnits } from "ethers";
 import { isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
 import type { ConfigDocument } from "./configDocument";
+import { validateFinality } from "./finalityConfig";
 import { validateEndpoints, type AddIssue } from "../../runtime/config/endpointRules";
 
 type Role = keyof ConfigDocument["roles"];
@@ -42,7 +43,7 @@ export function validateConflicts(value: ConfigDocument, addIssue: AddIssue): vo
   rejectRawKeys(value, addIssue);
 }
 
-function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
+function validateChains({ chains, roles }: ConfigDocument, addIssue: AddIssue): void {
   chains.forEach((chain, index) => {
     const earlier = chains.slice(0, index);
     const inChain: AddIssue = (path, message) => addIssue(["chains", index, ...path], message);
@@ -51,6 +52,8 @@ function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
     if (earlier.some(({ chainId }) => chainId === chain.chainId)) {
       inChain(["deployment"], `Chain ${chain.chainId} is already listed. Use another chain's deployment file.`);
     }
+    const isHome = (chain.contracts.ValidatorRegistry ?? chain.contracts.Rollup) !== undefined;
+    validateFinality(chain, isHome && (roles.attestor || roles.certifier), inChain);
     validateChain(chain, inChain);
   });
   if (chains.filter(({ contracts }) => contracts.ValidatorRegistry !== undefined).length > 1) {
@@ -69,9 +72,6 @@ function validateChain(chain: Chains[number], addIssue: AddIssue): void {
       `The value is too low. The minimum gas price on this chain is ${formatUnits(min, "gwei")} gwei. Set at ` +
       `least 27% more, so that stuck transactions can be replaced.`;
     addIssue(["maxGasPriceGwei"], message);
-  }
-  if (chain.finality === "latest" && !isLocalChain(chain.chainId)) {
-    addIssue(["finality"], "The latest tag is only allowed on local chains. Use finalized.");
   }
   validateEndpoints(chain, addIssue);
 }

@@ -2,6 +2,7 @@ import { isHexString, parseUnits } from "ethers";
 import * as z from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { address } from "../../runtime/json";
+import { forksSchema } from "./finalityConfig";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "Expected 1 to 32 characters from a-z, 0-9 and -");
 
@@ -81,6 +82,8 @@ const chain = z.strictObject({
       epochLength: z.int("Expected a number of blocks").min(2, "Expected at least 2 blocks").optional(),
     })
     .optional(),
+  forks: forksSchema,
+  quorumFallback: z.boolean("Expected true or false").default(false),
   pollMs: milliseconds(10, 60_000).default(450),
   requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
   logRange: z.int("Expected a number of blocks").positive("Expected a number of blocks").default(1_000),

@@ -255,4 +255,8 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "BLS keys of followed epochs",
+    statements: [`alter table followed_epochs add column bls_keys text not null default '[]'`],
+  },
 ];

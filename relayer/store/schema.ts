@@ -224,6 +224,8 @@ export interface Schema {
     trusted_block: string;
     number: bigint;
     hash: string;
+    /** A JSON array with the BLS keys of recently verified validator sets. */
+    bls_keys: string;
   };
   /** One row that a process updates to test whether the store is writable. */
   write_checks: {

@@ -39,7 +39,8 @@ import { ProvenCalls } from "./state/provenCalls";
 import { bytes, quantity, toQuantity } from "./endpoints/quantity";
 import { RpcError } from "./endpoints/rpc";
 import { StateProofs } from "./state/stateProofs";
-import { VotedBlocks, type VotesOptions } from "./finality/votedBlocks";
+import type { VotesOptions } from "./finality/validatorSets";
+import { VotedBlocks } from "./finality/votedBlocks";
 import { revertOf } from "./callResult";
 
 export interface EndpointQuorumOptions extends EndpointPoolOptions {

@@ -22,6 +22,7 @@ interface GivenChain {
   readonly rpcUrls: readonly GivenEndpoint[];
   readonly quorum?: number | undefined;
   readonly votes?: unknown;
+  readonly quorumFallback?: boolean;
 }
 
 export const endpointOf = (given: GivenEndpoint): ChainEndpoint =>
@@ -63,14 +64,15 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
       "this URL is a placeholder. Replace it with an RPC endpoint that supports eth_getProof and eth_getLogs.",
     );
   });
-  if (chain.votes === undefined) requireIndependentEndpoints(chain, quorum, addIssue);
+  if (chain.votes === undefined || chain.quorumFallback) requireIndependentEndpoints(chain, quorum, addIssue);
 }
 
 /**
  * Reports a set of endpoints in which a single RPC provider could forge the data that this relayer signs. On a live
  * chain without vote verification, agreement between providers is the only evidence.
  */
-function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: number, addIssue: AddIssue): void {
+function requireIndependentEndpoints(chain: GivenChain, quorum: number, addIssue: AddIssue): void {
+  const { chainId, rpcUrls, quorumFallback } = chain;
   const byHost = new Map<string, string>();
   rpcUrls.forEach((given, index) => {
     if (typeof given === "string") {
@@ -100,7 +102,10 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
     return;
   }
   const remedy = "Add an endpoint from another provider, or add your own node with own: true.";
-  const orVotes = isBsc(chainId) ? " Alternatively, set votes.trustedBlock so that no endpoint has to be trusted." : "";
+  const orVotes =
+    isBsc(chainId) && !quorumFallback
+      ? " Alternatively, set votes.trustedBlock so that no endpoint has to be trusted."
+      : "";
   addIssue(
     ["rpcUrls"],
     `${named[0]?.operator} alone could forge the data that this relayer signs. ${remedy}${orVotes}`,

@@ -127,6 +127,16 @@ export class Metrics {
   readonly finalizedLimit = this.gauge("finalized_age_limit_seconds", "Maximum age of the latest finalized block", [
     "chain",
   ]);
+  readonly unknownFork = this.gauge(
+    "unknown_fork_timestamp_seconds",
+    "Activation time of an upcoming hard fork that is neither built in nor configured, Unix seconds, or 0",
+    ["chain"],
+  );
+  readonly quorumFallback = this.gauge(
+    "quorum_fallback",
+    "1 if an RPC quorum is trusted instead of the chain's validator votes",
+    ["chain"],
+  );
   readonly balance = this.gauge("sender_balance_wei", "Balance of the sender", ["chain", "account"]);
   readonly sending = this.gauge("sending", "1 if this process holds the account's lease, 0 if another one does", [
     "chain",

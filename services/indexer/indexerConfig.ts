@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { BSC_RULES } from "../../protocol/bsc/finality";
+import { BSC_RULES, commonEpochLength, scheduleOf } from "../../protocol/bsc/forks";
 import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
 import type { Deployed } from "../../relayer/config/deploymentFile";
@@ -37,6 +37,8 @@ export function indexerChainOf(
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
     /** Number of blocks between validator set changes. Undefined on a chain without BSC-style finality votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
+    /** Multiples of this block number are epoch headers both before and after every fork. */
+    commonEpochLength: commonEpochLength(scheduleOf(chain.forks, votes?.epochLength)),
   };
 }
 

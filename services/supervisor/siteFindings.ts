@@ -10,6 +10,7 @@ import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
 import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
+import { fallbackWarnings } from "../../relayer/app/hardForks";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
@@ -132,11 +133,19 @@ async function serviceFindings(site: SiteConfig, report: SiteReport | undefined)
   return Promise.all(findings);
 }
 
+/** Returns a failed check for each chain on which the site trusts an RPC quorum instead of validator votes. */
+async function fallbackFindings({ chains, monitor }: SiteConfig): Promise<readonly Finding[]> {
+  const metrics = await ask(`${urlOf(monitor)}/metrics`);
+  const check = { subject: "site", check: "verifies finality", ok: false };
+  return fallbackWarnings(chains, metrics?.text ?? "").map((detail) => ({ ...check, detail }));
+}
+
 /** Checks a running site: its services, its timeouts, the rollup and the quorum. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const report = await siteReport(site);
   return [
     ...(await serviceFindings(site, report)),
+    ...(await fallbackFindings(site)),
     ...(report && site.sequencer ? [await timeoutsFinding(await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await Promise.all([
       servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),

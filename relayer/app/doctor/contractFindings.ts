@@ -16,7 +16,7 @@ export function contractFindings(chain: ChainConfig, store: StoreLocation, signa
   const keys = (["gateway", "registry", "liveness", "stateChannels"] as const).filter(
     (key) => chain[key] !== undefined,
   );
-  const isVoted = chain.votes !== undefined || isBsc(chain.chainId);
+  const isVoted = !chain.quorumFallback && (chain.votes !== undefined || isBsc(chain.chainId));
   return [
     ...keys.map((key) => codeFinding(chain, key, signal)),
     epochFinding(chain, signal),

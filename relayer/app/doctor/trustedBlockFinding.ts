@@ -1,5 +1,5 @@
 import { isHexString } from "ethers";
-import { BSC_RULES } from "../../../protocol/bsc/finality";
+import { commonEpochLength, scheduleOf } from "../../../protocol/bsc/forks";
 import type { ChainConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { RelayerError } from "../../../runtime/errors";
@@ -7,7 +7,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
 import { fields, toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
-import type { EpochMemory } from "../../../runtime/chain/finality/votedBlocks";
+import type { EpochMemory } from "../../../runtime/chain/finality/validatorSets";
 import { Store } from "../../store/store";
 import { ChainAccess } from "../chainAccess";
 import { fail, find, type Finding } from "./finding";
@@ -17,12 +17,15 @@ import { fail, find, type Finding } from "./finding";
  * for 21 validators. An epoch block that is at least this old can be verified immediately.
  */
 const SETTLED_BLOCKS = 200;
+const CHECK_FOR_FORK =
+  "Check the RPC endpoints and votes.trustedBlock. If they are correct, BSC has paused voting or activated a hard " +
+  "fork. See docs/guides/operate/hard-forks.md";
 
 /**
  * Checks that BSC finality can be verified from validator votes, in the same way as the running relayer does it. If the
  * trusted block is missing or too old, the finding suggests a new one for the operator to verify.
  */
-export function trustedBlockFinding(
+export async function trustedBlockFinding(
   chain: ChainConfig,
   location: StoreLocation,
   signal: AbortSignal,
@@ -31,19 +34,23 @@ export function trustedBlockFinding(
     "Verify the block hash with two sources that are independent of each other and of your RPC providers, such " +
     "as two block explorers. Then set it as " +
     `chains[${chain.name}].votes.trustedBlock`;
-  return find(chain.name, "verifies finality from BSC validator votes", remedy, async () => {
+  let isTrusted = false;
+  const finding = await find(chain.name, "verifies finality from BSC validator votes", remedy, async () => {
     const { votes } = chain;
     if (votes === undefined) return fail(`no trusted block is configured; ${await candidate(chain, signal)}`);
-    const checked = { ...votes, memory: memoryIn(location, chain.chainId), clock: systemClock };
+    const checked = { ...votes, forks: chain.forks, memory: memoryIn(location, chain.chainId), clock: systemClock };
     try {
       const reader = new EndpointQuorum({ ...chain, timeoutMs: chain.requestTimeoutMs, votes: checked });
       const { number } = await reader.finalized(signal);
       return `block ${number} is finalized`;
     } catch (error) {
-      if (!(error instanceof RelayerError) || error.code !== "TRUST_EXPIRED") throw error;
-      return fail(`the trusted block is more than five days old; ${await candidate(chain, signal)}`);
+      isTrusted = !(error instanceof RelayerError) || error.code !== "TRUST_EXPIRED";
+      if (isTrusted) throw error;
+      const cause = "the last verified validator set is more than five days old, or was replaced while voting paused";
+      return fail(`${cause}; ${await candidate(chain, signal)}`);
     }
   });
+  return isTrusted ? { ...finding, remedy: CHECK_FOR_FORK } : finding;
 }
 
 /**
@@ -79,7 +86,7 @@ export interface CandidateBlock {
  * all RPC endpoints report the same hash for it.
  */
 export async function candidateBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
-  const epochLength = chain.votes?.epochLength ?? BSC_RULES.epochLength;
+  const epochLength = commonEpochLength(scheduleOf(chain.forks, chain.votes?.epochLength));
   const head = Number(await new ChainAccess(chain).request("eth_blockNumber", [], signal));
   const number = Math.max(0, Math.floor((head - SETTLED_BLOCKS) / epochLength) * epochLength);
   const [hash, ...others] = await Promise.all(

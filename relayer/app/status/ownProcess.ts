@@ -26,6 +26,13 @@ function ownUrl({ host, port }: RelayerConfig["api"]): string {
   return `http://${reached.includes(":") ? `[${reached}]` : reached}:${port}`;
 }
 
+/** Returns the local relayer process's metrics in Prometheus text format, or an empty string if it does not respond. */
+export function ownMetrics({ api }: RelayerConfig, signal: AbortSignal): Promise<string> {
+  return within(TIMEOUT_MS, signal, async (limited) =>
+    (await fetch(new URL("/metrics", ownUrl(api)), { signal: limited })).text(),
+  ).catch(() => "");
+}
+
 export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal): Promise<OwnProcess> {
   try {
     return await within(TIMEOUT_MS, signal, async (limited) => {

@@ -7,9 +7,10 @@ import { isoTime } from "../../../runtime/isoTime";
 import { describeError } from "../../../runtime/errors";
 import { RESERVE_GAS, staleFinality } from "../monitor";
 import { endpointTrust } from "../endpointTrust";
+import { fallbackWarnings } from "../hardForks";
 import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
-import { askOwnProcess, type OwnProcess } from "./ownProcess";
+import { askOwnProcess, ownMetrics, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
 
@@ -50,6 +51,7 @@ export async function describeStatus(
   if (process.kind === "unavailable")
     needs.push("the relayer is not responding. Start it, or check its log for overload if it is already running.");
   else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
+  needs.push(...fallbackWarnings(config.chains, await ownMetrics(config, signal)));
   for (const lane of config.lanes) {
     await describeLane(status, lane);
     await describeSigning(status, lane);

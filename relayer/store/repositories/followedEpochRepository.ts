@@ -1,5 +1,5 @@
 import type { Kysely } from "kysely";
-import type { EpochMemory, FollowedEpoch } from "../../../runtime/chain/finality/votedBlocks";
+import type { EpochMemory, FollowedEpoch } from "../../../runtime/chain/finality/validatorSets";
 import type { Schema } from "../schema";
 
 /**
@@ -20,12 +20,19 @@ export class FollowedEpochRepository {
       .selectAll()
       .where("chain_id", "=", chainId)
       .executeTakeFirst();
-    return row && { trustedBlock: row.trusted_block, number: row.number, hash: row.hash };
+    return (
+      row && {
+        trustedBlock: row.trusted_block,
+        number: row.number,
+        hash: row.hash,
+        keys: JSON.parse(row.bls_keys) as string[],
+      }
+    );
   }
 
   /** Stores an epoch if it is later than the stored one or was reached from a different trusted block. */
-  async keep(chainId: bigint, { trustedBlock, number, hash }: FollowedEpoch): Promise<void> {
-    const epoch = { trusted_block: trustedBlock, number, hash };
+  async keep(chainId: bigint, { trustedBlock, number, hash, keys }: FollowedEpoch): Promise<void> {
+    const epoch = { trusted_block: trustedBlock, number, hash, bls_keys: JSON.stringify(keys) };
     await this.db
       .insertInto("followed_epochs")
       .values({ chain_id: chainId, ...epoch })

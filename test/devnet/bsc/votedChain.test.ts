@@ -61,7 +61,7 @@ describe("headers of the local BSC endpoint", () => {
     endpoint = await BscEndpoint.before(node.url, BSC_TESTNET_RULES);
     const after = async (blocks: number): Promise<string> => {
       await mine(blocks);
-      const { votes } = parseExtraData(await header("latest"), false);
+      const { votes } = parseExtraData(await header("latest"));
       return `${votes ? `${votes.source.number}→${votes.target.number}` : "none"}, ${await numberOf("finalized")}`;
     };
     const seen = [];

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { BSC_TESTNET_RULES } from "../../../devnet/bsc/endpoint";
 import { BscFinality } from "../../../protocol/bsc/finality";
+import { scheduleOf } from "../../../protocol/bsc/forks";
 import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
 
@@ -17,10 +18,7 @@ type HeaderSource = (number: number) => Promise<RpcHeader>;
 /** Returns a relayer's finality check after it has followed the validator sets up to a block. */
 export async function finalityAt(header: HeaderSource, until: number): Promise<BscFinality> {
   const genesis = await header(0);
-  const finality = new BscFinality(genesis, String(genesis.hash), parseBlsKeys, {
-    epochLength: RULES.epochLength,
-    voteInterval: 1,
-  });
+  const finality = new BscFinality(genesis, String(genesis.hash), parseBlsKeys, scheduleOf([], RULES.epochLength));
   while (finality.nextEpoch + 2 <= until) {
     finality.follow(await header(finality.nextEpoch), await header(finality.nextEpoch + 2));
   }

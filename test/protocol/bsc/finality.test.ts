@@ -1,94 +1,14 @@
 import { bls12_381 } from "@noble/curves/bls12-381.js";
 import { expect } from "chai";
-import {
-  concat,
-  dataLength,
-  dataSlice,
-  decodeRlp,
-  encodeRlp,
-  getBytes,
-  hexlify,
-  keccak256,
-  toBeArray,
-  toBeHex,
-} from "ethers";
+import { hexlify, toBeHex } from "ethers";
 import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript } from "../../../protocol/bsc/blsKeys";
 import { parseExtraData } from "../../../protocol/bsc/extraData";
 import { BscFinality } from "../../../protocol/bsc/finality";
-import { FinalityError } from "../../../protocol/bsc/finalityError";
 import { compiledKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
-import { aggregateSignature, testValidators, type TestValidator } from "../../../devnet/bsc/testValidators";
+import { testValidators, type TestValidator } from "../../../devnet/bsc/testValidators";
 import recorded from "../../vectors/bsc-headers.json";
-
-const headers: readonly RpcHeader[] = recorded.headers;
-
-function at(number: number): RpcHeader {
-  const found = headers.find((header) => Number(header.number) === number);
-  if (found === undefined) throw new Error(`header ${number} is not recorded`);
-  return found;
-}
-
-/** Error code of a rejected header, or "accepted". */
-function outcome(action: () => unknown): string {
-  try {
-    action();
-    return "accepted";
-  } catch (error) {
-    if (error instanceof FinalityError) return error.code;
-    throw error;
-  }
-}
-
-/** RLP items of a header's votes: bits, signature, and source and target with number and hash. */
-interface RawVotes {
-  bits: string;
-  signature: string;
-  data: string[];
-}
-
-const SEAL_BYTES = 65;
-const votesRlp = (extra: string): string => dataSlice(extra, 32, dataLength(extra) - SEAL_BYTES);
-
-function votesOf(header: RpcHeader): RawVotes {
-  const [bits, signature, data] = decodeRlp(votesRlp(String(header.extraData))) as [string, string, string[]];
-  return { bits, signature, data: [...data] };
-}
-
-function withVotes(header: RpcHeader, { bits, signature, data }: RawVotes): RpcHeader {
-  const extra = String(header.extraData);
-  const rlp = encodeRlp([bits, signature, data, "0x"]);
-  return {
-    ...header,
-    extraData: concat([dataSlice(extra, 0, 32), rlp, dataSlice(extra, dataLength(extra) - SEAL_BYTES)]),
-  };
-}
-
-/** The same header with changed votes. */
-function tampered(header: RpcHeader, change: (votes: RawVotes) => void): RpcHeader {
-  const votes = votesOf(header);
-  change(votes);
-  return withVotes(header, votes);
-}
-
-function epochHeader(number: number, validators: readonly Omit<TestValidator, "secret">[], turnLength = 1): RpcHeader {
-  const members = validators.flatMap(({ address, blsKey }) => [address, hexlify(blsKey)]);
-  const announcement = [toBeHex(validators.length, 1), ...members, toBeHex(turnLength, 1)];
-  const extraData = concat([new Uint8Array(32), ...announcement, new Uint8Array(SEAL_BYTES)]);
-  return { ...at(3000), number: toBeHex(number), extraData };
-}
-
-/** A header two blocks after `source` with votes that make it final. */
-function carrierFor(
-  source: RpcHeader,
-  voters: readonly TestValidator[],
-  bits = (1n << BigInt(voters.length)) - 1n,
-): RpcHeader {
-  const number = Number(source.number);
-  const data = [toBeHex(number), headerHash(source), toBeHex(number + 1), String(at(4046).hash)];
-  const signature = hexlify(aggregateSignature(voters, getBytes(keccak256(encodeRlp(data)))));
-  return withVotes({ ...at(4047), number: toBeHex(number + 2) }, { bits: hexlify(toBeArray(bits)), signature, data });
-}
+import { at, carrierFor, epochHeader, headers, outcome, tampered, votesOf, type RawVotes } from "./headers";
 
 const compiled = compiledKeys();
 const libraries = [
@@ -109,8 +29,8 @@ for (const [library, parseKeys] of libraries) {
 
     it("proves the block two before each recorded header, over a change from four validators to three", () => {
       const finality = followed();
-      expect(parseExtraData(at(3000), true).announcement?.validators).to.have.length(4);
-      expect(parseExtraData(at(4000), true).announcement?.validators).to.have.length(3);
+      expect(parseExtraData(at(3000)).announcement?.validators).to.have.length(4);
+      expect(parseExtraData(at(4000)).announcement?.validators).to.have.length(3);
       for (const carrier of headers.slice(1)) {
         const { number, hash } = finality.finalBy(carrier);
         expect(number).to.equal(Number(carrier.number) - 2);

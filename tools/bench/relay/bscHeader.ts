@@ -1,6 +1,7 @@
 import { ZeroHash, id, toQuantity } from "ethers";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
-import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
+import { BscFinality } from "../../../protocol/bsc/finality";
+import { BSC_RULES } from "../../../protocol/bsc/forks";
 import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
 import { minerFor } from "../../../devnet/bsc/roster";
 import { voteOn, type VotedBlock } from "../../../devnet/bsc/votedBlock";

@@ -321,7 +321,7 @@ export class Disturber {
     };
     try {
       // Mine the blocks without votes manually. Interval mining would continue if this process stalled, and missing
-      // votes across a whole validator set change would force every operator to configure a new trusted block.
+      // votes across a whole validator set change would delay every relayer until its light client has recovered.
       await betweenBlocks(node, BLOCK_SECONDS, async () => {
         await commandValidators(node, { offline: OFFLINE_VALIDATORS });
         for (let mined = 0; mined <= depth; mined++) {

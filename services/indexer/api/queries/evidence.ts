@@ -13,14 +13,14 @@ const HANDOVER_BLOCKS = 200;
 
 /**
  * Returns the anchor from which a client verifies a chain's state. It consists of the last indexed block and, for a
- * chain with BSC epochs, the epoch block that announced the newest validator set already voting at that block.
+ * chain with BSC epochs, a recent epoch block whose validator set had started voting by that block.
  */
 export async function anchorOf({ store, home }: Indexer, chain: VisitorChain): Promise<Anchor> {
-  const { chainId, name, epochLength } = chain.config;
+  const { chainId, name, epochLength, commonEpochLength: spacing } = chain.config;
   const { block } = known(await store.entity("cursor", chainId), `indexed block of ${name}`);
   const anchor = { chainId, name, gateway: chain.gateway, block, hasRegistry: chain === home };
   if (epochLength === undefined) return anchor;
-  const number = Math.max(0, Math.floor((block - Math.min(HANDOVER_BLOCKS, epochLength)) / epochLength) * epochLength);
+  const number = Math.max(0, Math.floor((block - Math.min(HANDOVER_BLOCKS, epochLength)) / spacing) * spacing);
   return { ...anchor, votes: { epochLength, number, hash: await chain.epochHash(number) } };
 }
 

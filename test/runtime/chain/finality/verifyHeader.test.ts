@@ -3,6 +3,7 @@ import { RelayerError } from "../../../../runtime/errors";
 import { headerHash } from "../../../../protocol/proofs/blockHeader";
 import { verifyHeader } from "../../../../runtime/chain/finality/verifyHeader";
 import mainnet from "../../../vectors/ethereum-block-23535880.json";
+import geth from "../../../vectors/geth-amsterdam.json";
 import { startHardhatNode } from "../../../../devnet/nodes/nodes";
 import { shouldRehashBlocks } from "./nodeHeaders";
 
@@ -21,6 +22,25 @@ describe("verifyHeader", () => {
     const block = verifyHeader(mainnet);
     expect(block).to.include({ number: 23_535_880n, hash: mainnet.hash, stateRoot: mainnet.stateRoot });
     expect(headerHash(mainnet)).to.equal(mainnet.hash);
+  });
+
+  it("rehashes a block of geth under the Amsterdam rules, and covers both new fields [CHAIN-12]", () => {
+    expect(headerHash(geth.block)).to.equal(verifyHeader(geth.block).hash);
+    for (const change of [{ slotNumber: "0x99" }, { blockAccessListHash: mainnet.hash }]) {
+      const error = rejection({ ...geth.block, ...change });
+      expect(error).to.have.property("code", "HEADER_HASH_MISMATCH");
+      expect(error).to.have.property("message").that.does.not.include("update");
+    }
+  });
+
+  it("advises an update only if a header both fails to hash and has unknown fields, which it prints safely", () => {
+    const unknown = { ...mainnet, [`future\nRoot${"x".repeat(1_000)}`]: "0x1" };
+    expect(verifyHeader(unknown).hash).to.equal(mainnet.hash);
+    const error = rejection({ ...unknown, gasUsed: "0x1" });
+    expect(error).to.include({ code: "HEADER_HASH_MISMATCH", alert: true });
+    expect(error)
+      .to.have.property("message")
+      .that.matches(/\(future\?Rootx{29}\).*update this program/);
   });
 
   it("refuses a header with any field changed [CHAIN-1]", () => {

@@ -4,11 +4,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ContractRevert } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/chain/endpointQuorum";
-import type { FollowedEpoch } from "../../../../runtime/chain/finality/votedBlocks";
+import type { FollowedEpoch } from "../../../../runtime/chain/finality/validatorSets";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../../devnet/bsc/roster";
 import { nodeRpc, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
-import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
+import { headerHash, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
+import { FaultyEndpoint, type Fault, type Script } from "../../../support/endpoints/faultyEndpoint";
 import { codeOf } from "../../../support/expectError";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 
@@ -202,7 +203,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await mine(50 * EPOCH_LENGTH + 5);
     const trusted = await hashOf(0);
     await (await reader(trusted)).finalized(signal);
-    expect(remembered).to.deep.equal({ trustedBlock: trusted, number: 980n, hash: await hashOf(980) });
+    expect(remembered).to.deep.include({ trustedBlock: trusted, number: 980n, hash: await hashOf(980) });
 
     const asked = (): number => proxies.reduce((sum, proxy) => sum + proxy.count("eth_getBlockByNumber"), 0);
     const before = asked();
@@ -220,7 +221,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       setAll(fault);
       await codeOf(chain.finalized(signal));
       setAll();
-      expect(remembered, fault.kind).to.deep.equal({ trustedBlock: trusted, number: 40n, hash: await hashOf(40) });
+      expect(remembered, fault.kind).to.deep.include({ trustedBlock: trusted, number: 40n, hash: await hashOf(40) });
       expect((await (await reader(trusted)).finalized(signal)).number, fault.kind).to.equal(63n);
     }
   });
@@ -235,7 +236,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
 
   it("begins anew where the operator trusts another block", async () => {
     await mine(3 * EPOCH_LENGTH);
-    remembered = { trustedBlock: id("another"), number: 20n, hash: id("invented") };
+    remembered = { trustedBlock: id("another"), number: 20n, hash: id("invented"), keys: [] };
     expect((await (await reader(EPOCH_LENGTH)).finalized(signal)).number).to.equal(58n);
   });
 
@@ -369,15 +370,137 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(BigInt(dataSlice(seen, 192, 224))).to.equal(77n);
   });
 
-  it("asks for a new trusted block where the validators changed while too few of them voted", async () => {
-    await mine(EPOCH_LENGTH - 4);
-    await commandValidators(node, { offline: 2 });
-    await mine(14);
-    await commandValidators(node, { offline: 0 });
-    await mine(6);
-    expect(await codeOf((await reader()).finalized(signal))).to.equal("TRUST_EXPIRED");
-    const anew = await reader(EPOCH_LENGTH);
-    expect((await anew.finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
+  describe("after a pause in voting", () => {
+    /** Mines two epochs without votes. Voting resumes with the validators from `first` on. */
+    async function pause(first = 0): Promise<void> {
+      await commandValidators(node, { first, offline: 2 });
+      await mine(2 * EPOCH_LENGTH + 5);
+      await commandValidators(node, { offline: 0 });
+      await mine(5);
+    }
+    const single = (): Promise<EndpointQuorum> => reader(0, { endpoints: [proxies[0]?.url as string], quorum: 1 });
+
+    it("recovers while it runs, and after a restart during or after the pause [CHAIN-11]", async () => {
+      await mine(EPOCH_LENGTH + 5);
+      const running = await reader();
+      await running.finalized(signal);
+      const beforePause = remembered;
+      await pause();
+      expect((await reaches(73n, running)).hash).to.equal(await hashOf(73));
+      expect(remembered).to.deep.include({ number: 60n, hash: await hashOf(60) });
+      expect((await (await single()).finalized(signal)).number).to.equal(73n);
+      remembered = beforePause;
+      expect((await (await single()).finalized(signal)).number).to.equal(73n);
+
+      await mine(EPOCH_LENGTH);
+      await reaches(93n, running);
+      expect((await running.block(70n, signal)).hash).to.equal(await hashOf(70));
+      const { timestamp } = await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", [toQuantity(45), false]);
+      expect(await running.timestampOf(45n, signal)).to.equal(BigInt(timestamp));
+    });
+
+    it("recovers if the pause covered only the change of the set", async () => {
+      await mine(EPOCH_LENGTH - 4);
+      await commandValidators(node, { offline: 2 });
+      await mine(14);
+      await commandValidators(node, { offline: 0 });
+      await mine(6);
+      expect((await (await single()).finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
+    });
+
+    it("accepts a changed set with a key that it saw only before a restart", async () => {
+      await commandValidators(node, { first: 1 });
+      await mine(3 * EPOCH_LENGTH + 5);
+      await (await single()).finalized(signal);
+      await pause(0);
+      expect((await (await single()).finalized(signal)).number).to.equal(113n);
+    });
+
+    it("stops with an alert if half of the set has changed, until the operator trusts a new block", async () => {
+      await mine(5);
+      await pause(2);
+      const error = await (await reader()).finalized(signal).catch((thrown: unknown) => thrown);
+      expect(error).to.include({ code: "TRUST_EXPIRED", alert: true });
+      expect(remembered).to.equal(undefined);
+      expect((await (await reader(2 * EPOCH_LENGTH)).finalized(signal)).number).to.equal(53n);
+    });
+
+    it("does not recover after the trusting period", async () => {
+      await mine(5);
+      await pause();
+      clockAhead = 6 * DAY_MS;
+      expect(await codeOf((await single()).finalized(signal))).to.equal("TRUST_EXPIRED");
+    });
+
+    it("rejects an epoch header that has the right keys but is not an ancestor of the final block", async () => {
+      await mine(5);
+      await pause();
+      const script: Script = async (_, [block], truth) => {
+        if (block !== toQuantity(40)) return truth();
+        const forged = { ...((await truth()) as RpcHeader), timestamp: toQuantity(2 ** 40) };
+        return { ...forged, hash: headerHash(forged) };
+      };
+      setAll({ kind: "scripted", script });
+      expect(await codeOf((await single()).finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");
+      expect(remembered).to.equal(undefined);
+    });
+  });
+
+  describe("at a hard fork", () => {
+    /** Headers get a field that the block's hash covers but this version does not know. */
+    const unknownField: Fault = {
+      kind: "scripted",
+      script: async (method, _, truth) =>
+        method.startsWith("eth_getBlockBy")
+          ? { ...((await truth()) as RpcHeader), requestsHash: undefined, futureRoot: id("root") }
+          : truth(),
+    };
+
+    it("follows new header fields, a longer vote interval and a longer epoch [CHAIN-12]", async () => {
+      const time = Math.floor(Date.now() / 1_000) + 600;
+      const fork = { name: "Test", time, epochLength: 2 * EPOCH_LENGTH, voteInterval: 2, hasAmsterdamFields: true };
+      await endpoint.stop();
+      const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 2, fork };
+      endpoint = await BscEndpoint.before(node.url, rules);
+      const memory = { load: async () => undefined, save: async () => undefined };
+      const votes = { trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, memory, clock: { now: Date.now } };
+      const [updated, outdated] = (await Promise.all(
+        [[fork], []].map((forks) => reader(0, { endpoints: [endpoint.url], quorum: 1, votes: { ...votes, forks } })),
+      )) as [EndpointQuorum, EndpointQuorum];
+      await mine(39);
+      expect((await outdated.finalized(signal)).number).to.equal(37n);
+      // Block 40 belongs to the fork but its parent does not, so block 60 still announces a set, and block 100 does not.
+      await node.rpc("evm_setNextBlockTimestamp", [time]);
+      await mine(10);
+      await commandValidators(node, { first: 10 });
+      await mine(64);
+      expect((await updated.finalized(signal)).number).to.equal(108n);
+      for (const number of [38n, 39n, 40n, 41n, 60n, 75n, 100n]) {
+        expect((await updated.block(number, signal)).hash).to.equal(await hashOf(number));
+      }
+      expect((await outdated.finalized(signal)).number).to.equal(37n);
+    });
+
+    it("says to update the program if headers have unknown fields, with votes and with an RPC quorum", async () => {
+      await mine(10);
+      const started = await reader();
+      await started.finalized(signal);
+      setAll(unknownField);
+      await mine(2 * EPOCH_LENGTH);
+      for (const chain of [started, await reader(), await reader(0, { votes: undefined })]) {
+        const error = await chain.finalized(signal).catch((thrown: unknown) => thrown);
+        expect(error).to.include({ code: "HEADER_HASH_MISMATCH", alert: true });
+        expect(error).to.have.property("message").that.includes("futureRoot").and.includes("update this program");
+      }
+    });
+
+    it("is not stopped by endpoints that invent header fields while an honest one remains", async () => {
+      await mine(10);
+      proxies[0]?.set(unknownField);
+      expect((await (await reader(0, { votes: undefined })).finalized(signal)).hash).to.equal(await hashOf(9));
+      proxies[1]?.set(unknownField);
+      expect((await (await reader()).finalized(signal)).hash).to.equal(await hashOf(8));
+    });
   });
 
   it("proves no block older than the trusted one, and takes its time from a quorum of endpoints", async () => {

@@ -1,6 +1,7 @@
 import type { RpcHeader } from "../../../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../../../protocol/bsc/blsKeys";
-import { BSC_RULES, BscFinality } from "../../../../../protocol/bsc/finality";
+import { BscFinality } from "../../../../../protocol/bsc/finality";
+import { builtInForks, scheduleOf } from "../../../../../protocol/bsc/forks";
 import { byLaterVotes } from "../../../../../sdk/chain/laterVotes";
 import { FinalityError, provesNothing } from "../../../../../protocol/bsc/finalityError";
 import { isBsc } from "../../../../../protocol/chains";
@@ -34,12 +35,12 @@ async function follow(
   { chainId, name, block, votes }: VotedAnchor,
   headerAt: HeaderAt,
 ): Promise<RpcHeader> {
-  const rules = isBsc(BigInt(chainId)) ? BSC_RULES : { ...BSC_RULES, epochLength: votes.epochLength };
+  const schedule = scheduleOf(builtInForks(BigInt(chainId)), isBsc(BigInt(chainId)) ? undefined : votes.epochLength);
   const known = trust.validators[chainId];
   const isRemembered = known !== undefined && isFresh(known, now);
   const { number, hash } = isRemembered ? known : votes;
   const first = await headerAt(number);
-  const finality = new BscFinality(first, hash, cachedKeys(), rules);
+  const finality = new BscFinality(first, hash, cachedKeys(), schedule);
   const isCompared = isRemembered && known.isCompared;
   let set = { number, hash, time: Number(first.timestamp), isCompared };
   if (!isFresh(set, now))
@@ -49,11 +50,13 @@ async function follow(
   report({ kind: "start", chainId, name, isRemembered, set });
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
-    const epochs = Array.from({ length: EPOCHS_AT_ONCE }, (_, ahead) => finality.nextEpoch + ahead * rules.epochLength);
+    const epochs = finality.epochsAhead(EPOCHS_AT_ONCE);
     for (const shown of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
+      const epoch = Number(shown[0].number);
+      if (epoch !== finality.nextEpoch) continue;
       const followed = await byLaterVotes(shown, headerAt, (...proof) => finality.follow(...proof));
-      if (finality.epoch <= votes.number)
-        set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
+      if (finality.epoch === epoch && epoch <= votes.number)
+        set = { number: epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
     }
     report({
       kind: "progress",

@@ -1,0 +1,184 @@
+import { expect } from "chai";
+import { id } from "ethers";
+import { stringify } from "yaml";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { fallbackWarnings, forkWarnings, upcomingForks, watchForks } from "../../../relayer/app/hardForks";
+import { parseConfig } from "../../../relayer/app/loadConfig";
+import { startRelayer } from "../../../relayer/app/startRelayer";
+import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import type { ChainConfig, RelayerConfig } from "../../../relayer/config/config";
+import { Store } from "../../../relayer/store/store";
+import type { RelayerError } from "../../../runtime/errors";
+import { createLog } from "../../../runtime/log/log";
+import { Metrics } from "../../../runtime/metrics/metrics";
+import { systemClock } from "../../../runtime/systemClock";
+import { statusFindings } from "../../../services/supervisor/siteFindings";
+import { writeDeploymentFile } from "../../support/deploymentFile";
+import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
+import { siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import geth from "../../vectors/geth-amsterdam.json";
+
+const { signal } = new AbortController();
+const CONTRACT = `0x${"cc".repeat(20)}`;
+const HOME = { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT, StateChannels: CONTRACT };
+const FORK_TIME = geth.config.next.activationTime;
+const votes = { trustedBlock: id("block") };
+const key = { keystore: "key.json" };
+
+describe("Hard forks and the fallback to an RPC quorum", () => {
+  /** The `eth_config` result of each endpoint. An endpoint without one rejects the call, as it does all others. */
+  let results: unknown[];
+  let endpoints: Listening[];
+
+  before(async () => {
+    const serve = (at: number) =>
+      listenForRpc(async ({ method }) =>
+        method === "eth_config" && results[at] !== undefined ? results[at] : Promise.reject({ code: -32_601 }),
+      );
+    endpoints = await Promise.all([0, 1].map(serve));
+  });
+  beforeEach(() => void (results = []));
+  after(() => Promise.all(endpoints.map((each) => each.stop())));
+
+  const providers = () => endpoints.map(({ url }, at) => ({ url, operator: `provider-${at}` }));
+  const chainFile = ({ chainId = 56, contracts = HOME, ...change }: Record<string, unknown>) => ({
+    ...{ name: "bsc", deployment: writeDeploymentFile(chainId as number, contracts as typeof HOME) },
+    ...{ rpcUrls: providers(), votes, ...change },
+  });
+  const configOf = (chain: Record<string, unknown> = {}, change: object = {}): RelayerConfig =>
+    parseConfig(stringify({ operator: "one", chains: [chainFile(chain)], ...change }), temporaryFolder("forks-"));
+  const chainOf = (chain: Record<string, unknown> = {}): ChainConfig => configOf(chain).chains[0] as ChainConfig;
+  const siteWith = async (chain: Record<string, unknown>) =>
+    siteOf({
+      ...{ chains: [chainFile(chain)], monitor: { port: await freePort() } },
+      ...{ sequencer: { sender: key }, sponsor: { sender: key } },
+    });
+
+  /** Returns the keys that a configuration is rejected for. */
+  function rejected(chain: Record<string, unknown>, change?: object): readonly string[] {
+    try {
+      configOf(chain, change);
+      return [];
+    } catch (error) {
+      return ((error as RelayerError).context.problems as string[]).map((problem) => problem.split(":")[0] as string);
+    }
+  }
+
+  /** Runs the watcher once for each list of `eth_config` results. */
+  async function watch(chain: ChainConfig, rounds: unknown[][]): Promise<{ metrics: string; lines: string[] }> {
+    const [metrics, lines, end] = [new Metrics(), [] as string[], new AbortController()];
+    const log = createLog({ operator: "one", level: "warn" }, { write: (line) => void lines.push(line) });
+    results = rounds.shift() ?? [];
+    const sleep = async (): Promise<void> => (rounds.length === 0 ? end.abort() : void (results = rounds.shift()!));
+    await watchForks([chain], { log, metrics, clock: { ...systemClock, sleep } }, end.signal);
+    return { metrics: await metrics.registry.metrics(), lines };
+  }
+
+  it("merges configured forks with the built-in ones, for a relayer and for a site", async () => {
+    const forks = [
+      { name: "Later", time: 1_900_000_000, voteInterval: 2 },
+      { name: "pasteur", time: 1_800_000_000 },
+    ];
+    const merged = chainOf({ forks }).forks;
+    expect(merged.map(({ name }) => name)).to.deep.equal(["Fermi", "Mendel", "pasteur", "Later"]);
+    const site = await siteWith({ forks });
+    for (const config of [site.sequencer, site.sponsor.relayer]) expect(config?.chains[0]?.forks).to.deep.equal(merged);
+  });
+
+  it("rejects a time in milliseconds, a repeated name, and vote settings for a chain without votes", () => {
+    const fork = { name: "Next", time: 1_900_000_000 };
+    expect(rejected({ forks: [{ ...fork, time: 1_000 * fork.time }] })).to.deep.equal(["chains.0.forks.0.time"]);
+    expect(rejected({ forks: [fork, fork] })).to.deep.equal(["chains.0.forks.1.name"]);
+    const other = { chainId: 9_700, votes: undefined };
+    expect(rejected({ ...other, forks: [fork] })).to.deep.equal([]);
+    expect(rejected({ ...other, forks: [{ ...fork, voteInterval: 2 }] })).to.deep.equal(["chains.0.forks.0"]);
+    expect(rejected({ ...other, quorumFallback: true })).to.deep.equal(["chains.0.quorumFallback"]);
+  });
+
+  it("warns of a fork that one real node reports, until the configuration lists it", async () => {
+    results = [{ ...geth.config, next: null, last: null }, geth.config];
+    expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 2, unknownAt: FORK_TIME });
+    expect((await forkWarnings([chainOf()], signal)).join()).to.include(`${FORK_TIME}`);
+    expect(await forkWarnings([chainOf({ forks: [{ name: "Amsterdam", time: FORK_TIME }] })], signal)).to.be.empty;
+  });
+
+  it("looks past a known next fork, and ignores a malformed response", async () => {
+    const pasteur = { activationTime: chainOf().forks.at(-1)?.time };
+    results = [{ next: pasteur, last: geth.config.last }, { next: { activationTime: 1e15 } }];
+    expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 1, unknownAt: FORK_TIME });
+  });
+
+  it("says so if no endpoint supports eth_config", async () => {
+    expect((await forkWarnings([chainOf()], signal)).join()).to.include("eth_config");
+  });
+
+  it("keeps reporting an unknown fork during an outage, and stops when the nodes no longer list it", async () => {
+    const series = 'relayer_unknown_fork_timestamp_seconds{chain="56"}';
+    expect((await watch(chainOf(), [[geth.config], []])).metrics).to.include(`${series} ${FORK_TIME}\n`);
+    expect((await watch(chainOf(), [[geth.config], [{ next: null }]])).metrics).to.include(`${series} 0\n`);
+  });
+
+  it("requires two providers or the operator's own node for the fallback, also on a site", async () => {
+    const [first] = providers();
+    expect(rejected({ rpcUrls: [first] })).to.deep.equal([]);
+    expect(rejected({ quorumFallback: true, rpcUrls: [first] })).to.deep.equal(["chains.0.rpcUrls"]);
+    expect(rejected({ quorumFallback: true, quorum: 1 })).to.deep.equal(["chains.0.quorum"]);
+    expect(rejected({ quorumFallback: true, rpcUrls: [{ ...first, own: true }] })).to.deep.equal([]);
+    const error = await siteWith({ quorumFallback: true, rpcUrls: [first] }).catch((thrown: unknown) => thrown);
+    expect(error).to.have.property("code", "CONFIG_INVALID");
+    expect(chainOf({ quorumFallback: true }).votes).to.equal(undefined);
+  });
+
+  it("rejects the safe tag wherever a reorg could get the validator slashed", () => {
+    const certifier = { roles: { certifier: true }, signer: key };
+    const safe = { chainId: 9_700, votes: undefined, finality: "safe" };
+    expect(rejected(safe, certifier)).to.deep.equal(["chains.0.finality"]);
+    expect(rejected(safe, { roles: { attestor: true, certifier: false }, signer: key })).to.include(
+      "chains.0.finality",
+    );
+    expect(rejected({ finality: "safe", quorumFallback: true })).to.deep.equal(["chains.0.finality"]);
+    expect(rejected(safe)).to.deep.equal([]);
+    expect(rejected({ finality: "safe" }, certifier)).to.deep.equal([]);
+  });
+
+  it("shows the fallback in the metrics, and logs it in every round", async () => {
+    const { metrics, lines } = await watch(chainOf({ quorumFallback: true }), [[], []]);
+    expect(lines).to.have.length(2);
+    expect(fallbackWarnings([chainOf()], metrics)).to.have.length(1);
+    expect(fallbackWarnings([chainOf()], (await watch(chainOf(), [[]])).metrics)).to.deep.equal([]);
+  });
+
+  it("starts a relayer on BSC with the fallback, which status shows until the process is restarted", async () => {
+    const settings = { roles: { watchtower: true }, api: { port: await freePort() } };
+    const fallback = configOf({ quorumFallback: true, votes: undefined, contracts: { StateChannels: CONTRACT } });
+    const config = { ...fallback, roles: { ...fallback.roles, ...settings.roles } };
+    const log = createLog({ operator: "one", level: "silent" }, process.stdout);
+    const relayer = await startRelayer({ ...config, api: { ...config.api, ...settings.api } }, log, undefined);
+    const [end, store] = [new AbortController(), await Store.open({ sqlite: ":memory:" })];
+    // The first part is the monitor.
+    const monitoring = relayer.parts[0]?.(end.signal);
+    const edited = configOf({ contracts: {} }, { api: settings.api });
+    const shown = async (): Promise<readonly string[]> =>
+      (await describeStatus(edited, store, { signer: undefined, sender: undefined }, signal)).filter((line) =>
+        /^! .*quorumFallback/.test(line),
+      );
+    try {
+      expect(await shown()).to.have.length(1);
+    } finally {
+      end.abort();
+      await monitoring;
+      for (const { close } of relayer.closables) await close();
+    }
+    expect(await shown()).to.deep.equal([]);
+    await store.close();
+  });
+
+  it("fails a site's status for as long as the fallback is configured", async () => {
+    const failed = async (quorumFallback: boolean): Promise<boolean> =>
+      (await statusFindings(await siteWith({ quorumFallback }), signal)).some(
+        ({ ok, detail }) => !ok && detail.includes("quorumFallback"),
+      );
+    expect([await failed(true), await failed(false)]).to.deep.equal([true, false]);
+  });
+});
