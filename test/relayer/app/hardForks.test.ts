@@ -96,6 +96,16 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     expect(rejected({ ...other, quorumFallback: true })).to.deep.equal(["chains.0.quorumFallback"]);
   });
 
+  it("stores the known BLS keys with the followed epoch, for a recovery after a restart", async () => {
+    const store = await Store.open({ sqlite: ":memory:" });
+    const memory = store.followedEpochs.memoryOf(56n);
+    const epoch = { ...votes, number: 2_000n, hash: id("epoch"), keys: ["0x01", "0x02"] };
+    await memory.save({ ...epoch, number: 1_000n, keys: [] });
+    await memory.save(epoch);
+    expect(await memory.load()).to.deep.equal(epoch);
+    await store.close();
+  });
+
   it("warns of a fork that one real node reports, until the configuration lists it", async () => {
     results = [{ ...geth.config, next: null, last: null }, geth.config];
     expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 2, unknownAt: FORK_TIME });

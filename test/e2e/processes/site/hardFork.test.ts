@@ -1,3 +1,4 @@
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
@@ -12,16 +13,11 @@ import { LOCAL } from "../../../../devnet/differences";
 import { startHome, type ChainNode } from "../../../../devnet/localChains";
 import { ACCOUNTS } from "../../../../devnet/network";
 import { freePort } from "../../../../devnet/nodes/nodes";
-import { parseConfig } from "../../../../relayer/app/loadConfig";
-import { startRelayer, type Relayer } from "../../../../relayer/app/startRelayer";
-import type { RelayerConfig } from "../../../../relayer/config/config";
-import type { Started } from "../../../../runtime/lifecycle";
-import { createLog } from "../../../../runtime/log/log";
+import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
+import { GAMES } from "../../../../protocol/api/siteNetwork";
 import { ASSET, RollupClient } from "../../../../sdk/layer2/rollupClient";
-import { startIndexer } from "../../../../services/indexer/startIndexer";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 import { until } from "../../../support/scenes/operators";
-import { siteOf } from "../../../support/scenes/siteFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 const EPOCH_LENGTH = 2 * LOCAL.chains.epochs.epochLength;
@@ -49,61 +45,58 @@ async function deployHome(home: ChainNode, file: string, attester: Wallet): Prom
 
 describe("A relayer and a site that nobody attends to", function () {
   this.timeout(600_000);
-  const [end, lines] = [new AbortController(), [] as string[]];
-  const running: { readonly started: Started; readonly done: Promise<unknown> }[] = [];
+  const started: RelayerProcess[] = [];
   let fork: { name: string; time: number; epochLength: number; voteInterval: number };
+  let folder: string;
   let home: ChainNode;
   let deployment: Deployment;
-  let relayer: Relayer;
-  let sequencer: Relayer;
-  let indexer: Started;
+  let relayer: RelayerProcess;
+  let sequencer: RelayerProcess;
+  let indexer: RelayerProcess;
 
-  const logOf = (operator: string) =>
-    createLog({ operator, level: "warn" }, { write: (line) => void lines.push(line) });
-  const explain = (what: string) => () => `${what}\n${lines.slice(-10).join("")}`;
+  const logOf = ({ directory }: RelayerProcess): string => readFileSync(join(directory, "relayer.log"), "utf8");
+  const explain = (what: string) => () => [what, ...started.map((each) => logOf(each).slice(-2_000))].join("\n");
   const keyOf = (index: number) => ({ privateKey: (home.account(index).signer as Wallet).privateKey });
 
-  async function run<Program extends Started>(starting: Promise<Program>): Promise<Program> {
-    const started = await starting;
-    running.push({ started, done: Promise.all(started.parts.map((part) => part(end.signal))) });
-    return started;
+  /** Starts the relayer, or the site's service with this name. */
+  async function start(name: string, port: number, file: object): Promise<RelayerProcess> {
+    const place = { name, url: `http://127.0.0.1:${port}`, directory: join(folder, name) };
+    mkdirSync(place.directory);
+    const process = await (name === "relayer"
+      ? startRelayerProcess(stringify(file), place)
+      : startRelayerProcess(stringify(file), place, "site", [name]));
+    started.push(process);
+    return process;
   }
 
   before(async () => {
     // The test moves the chain's clock to the fork.
     fork = { name: "Test", time: Math.floor(Date.now() / 1_000) + 900, epochLength: EPOCH_LENGTH, voteInterval: 2 };
     home = await startHome({ blockTime: LOCAL.chains.blockSeconds, fork: { ...fork, hasAmsterdamFields: true } });
-    const [folder, attester] = [temporaryFolder("hard-fork-"), new Wallet(Wallet.createRandom().privateKey)];
-    deployment = await deployHome(home, join(folder, "home.json"), attester);
+    folder = temporaryFolder("hard-fork-");
+    const [file, attester] = [join(folder, "home.json"), new Wallet(Wallet.createRandom().privateKey)];
+    deployment = await deployHome(home, file, attester);
     home.provider.minesAtOnce = false;
-    const chain = { name: "home", deployment: "home.json", rpcUrls: [home.node.url], pollMs: POLL_MS };
+    const chain = { name: "home", deployment: file, rpcUrls: [home.node.url], pollMs: POLL_MS };
     const chains = [{ ...chain, votes: home.votes, forks: [fork], maxGasPriceGwei: LOCAL.chains.maxGasPriceGwei }];
-    const site = siteOf(
-      {
-        ...{ chains, pollMs: POLL_MS, peers: { fromRegistry: false }, indexer: { port: await freePort() } },
-        sequencer: { sender: keyOf(ACCOUNTS.sequencer), port: await freePort(), batch: { ageMs: 500 }, threads: 1 },
-        sponsor: { sender: keyOf(ACCOUNTS.sponsor) },
-      },
-      folder,
-    );
-    const file = {
-      ...{ operator: "one", roles: { attestor: true }, send: true, chains, rollup: { pollMs: POLL_MS } },
-      ...{ signer: { privateKey: attester.privateKey }, sender: keyOf(ACCOUNTS.keeper), api: { port: 0 } },
+    const ports = { relayer: await freePort(), sequencer: await freePort(), indexer: await freePort() };
+    const site = {
+      ...{ chains, pollMs: POLL_MS, peers: { fromRegistry: false }, indexer: { port: ports.indexer } },
+      games: Object.fromEntries(GAMES.map((game, index) => [game, index + 1])),
+      sequencer: { sender: keyOf(ACCOUNTS.sequencer), port: ports.sequencer, batch: { ageMs: 500 }, threads: 1 },
+      sponsor: { sender: keyOf(ACCOUNTS.sponsor) },
     };
-    [relayer, sequencer, indexer] = await Promise.all([
-      run(startRelayer(parseConfig(stringify(file), folder), logOf("relayer"), undefined)),
-      run(startRelayer(site.sequencer as RelayerConfig, logOf("sequencer"), undefined)),
-      run(startIndexer(site.indexer, logOf("indexer"))),
-    ]);
+    relayer = await start("relayer", ports.relayer, {
+      ...{ operator: "one", roles: { attestor: true }, send: true, chains, rollup: { pollMs: POLL_MS } },
+      ...{ signer: { privateKey: attester.privateKey }, sender: keyOf(ACCOUNTS.keeper), api: { port: ports.relayer } },
+    });
+    sequencer = await start("sequencer", ports.sequencer, site);
+    indexer = await start("indexer", ports.indexer, site);
     await until(async () => (await deployment.rollup!.rollup.head()).number > 0n, explain("no first batch"));
   });
 
   after(async () => {
-    end.abort();
-    for (const { started, done } of running) {
-      await done;
-      for (const { close } of started.closables) await close();
-    }
+    await Promise.all(started.map((each) => each.stop()));
     home.provider.destroy();
     await home.node.stop();
   });
@@ -115,18 +108,22 @@ describe("A relayer and a site that nobody attends to", function () {
     await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, parseEther("0.1"), Wallet.createRandom().address);
   }
 
+  /** Returns the value of one of the relayer's metrics, or NaN if it has none yet. */
+  async function gauge(series: RegExp): Promise<number> {
+    const lines = (await (await fetch(`${relayer.url}/metrics`)).text()).split("\n");
+    return Number(lines.find((line) => series.test(line))?.split(" ")[1]);
+  }
+
   /** Waits until the sequencer has posted all deposits, the relayer has certified that, and the indexer has seen it. */
   async function expectSettled(): Promise<void> {
     const { rollup } = deployment.rollup!;
-    const gauge = async (metric: Relayer["metrics"]["rollupBatch" | "rollupQueue" | "rollupWaiting"], state?: string) =>
-      (await metric.get()).values.find(({ labels }) => (labels as { state?: string }).state === state)?.value;
-    const { rollupQueue, rollupWaiting, rollupBatch } = relayer.metrics;
     const length = Number((await rollup.head()).queueLength);
-    const isPosted = async () => (await gauge(rollupQueue)) === length && (await gauge(rollupWaiting)) === 0;
+    const isPosted = async () =>
+      (await gauge(/^relayer_rollup_queue_length/)) === length && (await gauge(/^relayer_rollup_queue_waiting/)) === 0;
     await until(isPosted, explain("the deposit was not posted"));
     const batch = Number((await rollup.head()).number);
-    await until(async () => ((await gauge(rollupBatch, "certified")) ?? 0) >= batch, explain("not certified"));
-    await until(async () => (await fetch(`${indexer.address}/api/batches/${batch}`)).ok, explain("not indexed"));
+    await until(async () => (await gauge(/^relayer_rollup_batch.*"certified"/)) >= batch, explain("not certified"));
+    await until(async () => (await fetch(`${indexer.url}/api/batches/${batch}`)).ok, explain("not indexed"));
   }
 
   it("cross a fork that changes the header, the vote interval and the epoch length [CHAIN-12]", async () => {
@@ -150,11 +147,7 @@ describe("A relayer and a site that nobody attends to", function () {
     );
     await commandValidators(home.node, { offline: 0 });
     await expectSettled();
-    const recovered = lines.filter((line) => line.includes("light client recovered"));
-    expect(recovered.map((line) => (JSON.parse(line) as { operator: string }).operator)).to.have.members([
-      "relayer",
-      "sequencer",
-    ]);
-    expect((await fetch(`${sequencer.address}/ready`)).ok).to.equal(true);
+    for (const each of [relayer, sequencer]) expect(logOf(each), each.name).to.include("light client recovered");
+    await until(async () => (await fetch(`${sequencer.url}/ready`)).ok, explain("the sequencer is not ready"));
   });
 });

@@ -460,7 +460,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       const time = Math.floor(Date.now() / 1_000) + 600;
       const fork = { name: "Test", time, epochLength: 2 * EPOCH_LENGTH, voteInterval: 2, hasAmsterdamFields: true };
       await endpoint.stop();
-      const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 2, fork };
+      const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 4, fork };
       endpoint = await BscEndpoint.before(node.url, rules);
       const memory = { load: async () => undefined, save: async () => undefined };
       const votes = { trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, memory, clock: { now: Date.now } };
