@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { isLocalChain } from "../../protocol/chains";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { isoTime } from "../../runtime/isoTime";
 import type { ChainConfig } from "../config/config";
@@ -44,7 +45,7 @@ export async function forkWarnings(chains: readonly ChainConfig[], signal: Abort
   const warnings = await Promise.all(
     chains.map(async (chain) => {
       const { responses, unknownAt } = await upcomingForks(chain, signal);
-      if (responses === 0) {
+      if (responses === 0 && !isLocalChain(chain.chainId)) {
         return [`${chain.name}: no RPC endpoint answered eth_config, so nothing warns you of hard forks. See ${GUIDE}`];
       }
       if (unknownAt === undefined) return [];
