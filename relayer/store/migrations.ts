@@ -277,4 +277,8 @@ export const MIGRATIONS: readonly Migration[] = [
       `create table evidence_cursors (chain_id bigint primary key, block bigint not null)`,
     ],
   },
+  {
+    name: "BLS keys of followed epochs",
+    statements: [`alter table followed_epochs add column bls_keys text not null default '[]'`],
+  },
 ];
