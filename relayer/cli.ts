@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from "commander";
-import { hexlify, isHexString, randomBytes } from "ethers";
+import { hexlify, isAddress, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
 import { withInitOptions, type InitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
@@ -46,6 +46,7 @@ async function status(config: RelayerConfig): Promise<number> {
     const signing = attestor || certifier ? config.signer : undefined;
     const accounts = {
       signer: signing && (await addressOf(signing)),
+      nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner)),
       sender: config.sender && (await addressOf(config.sender)),
     };
     const lines = await describeStatus(config, store, accounts, new AbortController().signal);
@@ -116,8 +117,15 @@ const keyPath = (value: string): string => {
   return value;
 };
 
+const ownerAddress = (value: string): string => {
+  if (!isAddress(value)) throw new InvalidArgumentError("Expected an address with a valid checksum.");
+  return value;
+};
+
 function keysCommand(): Command {
-  const keys = new Command("keys").description("create, import and inspect encrypted keystores");
+  const keys = new Command("keys").description(
+    "create, import and inspect encrypted keystores, and sign a key's consent",
+  );
   const write = (command: Command, keyOf: (options: KeyCommandOptions) => Promise<string>): Command =>
     command
       .argument("<path>", "path of the new keystore (an existing file is never overwritten)", keyPath)
@@ -149,6 +157,15 @@ function keysCommand(): Command {
         out(await keystoreAddress(path));
       }),
   );
+  withConfig(keys.command("consent"))
+    .description("sign the signing key's consent, and print the options for validator:register or validator:rotate-key")
+    .argument("<owner>", "address of the validator's owner account", ownerAddress)
+    .action(async (owner: string, options: { readonly config: string }) => {
+      const { signConsent } = await import("./app/keyConsent");
+      const warn: KeyOptions["warn"] = (message, { path }) => console.warn(`${String(path)}: ${message}`);
+      const { signer, consent } = await signConsent(configOf(options), owner, { prompt: terminalPrompt(), warn });
+      out(`--signer ${signer} --consent ${consent}`);
+    });
   return keys;
 }
 

@@ -190,6 +190,14 @@ signer:
   keystore: keys/signer.json
   passwordFile: keys/signer.password
 
+# Any key can be held by a remote signer such as Web3Signer or Clef instead. See docs/guides/operate/remote-signers.md.
+# Write it as { rpc: https://signer.example, address: "0x…", timeoutMs: 10000 }, where the timeout is optional.
+# A signer signs transactions for one chain, so `sender` takes one URL per chain ID, as in { 56: <URL>, 204: <URL> }.
+
+# The key that replaces `signer` during a key rotation, in any of the same forms. The relayer uses each of the two keys
+# for the epochs that contain it. `relayer status` says when the old key can be removed.
+# nextSigner: { keystore: keys/signer-2.json, passwordFile: keys/signer-2.password }
+
 # Key that sends transactions and pays for their gas. Keep only enough funds in this account for a few days.
 sender:
   keystore: keys/sender.json

@@ -71,8 +71,9 @@ export interface ChainReader {
   ): Promise<LogPage>;
   /**
    * `eth_call` at the latest block of a single endpoint, with failover. Only for values that the contract checks again.
+   * @param gasLimit The gas available to the call. If it is not enough, the call throws `ContractRevert`.
    */
-  call(to: string, data: string, signal: AbortSignal): Promise<string>;
+  call(to: string, data: string, signal: AbortSignal, gasLimit?: bigint): Promise<string>;
   /**
    * Like `call`, but for loops that poll for a change. The result is cached until the process's contracts emit logs,
    * for at most 30 seconds, so it may not reflect the caller's own latest transaction.
@@ -221,19 +222,48 @@ export interface TxManager {
   recover(signal: AbortSignal): Promise<AbortSignal | undefined>;
 }
 
-/** The validator's signing key, used for lane headers and signer set rotations. */
+/** A transaction before it is signed. Amounts are in wei. */
+export interface UnsignedTransaction {
+  /** 0 for a legacy transaction (EIP-155), 2 for EIP-1559, and 3 for a blob transaction (EIP-4844). */
+  readonly type: 0 | 2 | 3;
+  readonly chainId: bigint;
+  readonly nonce: bigint;
+  readonly gasLimit: bigint;
+  readonly to: string;
+  readonly value: bigint;
+  readonly data: string;
+  /** In type 0, this is the gas price. */
+  readonly maxFeePerGas: bigint;
+  /** Ignored in type 0. */
+  readonly maxPriorityFeePerGas: bigint;
+  /** This field and the next one are ignored unless the type is 3. */
+  readonly maxFeePerBlobGas: bigint;
+  readonly blobVersionedHashes: readonly string[];
+}
+
+/** The key of a sending account, held by a remote signer. */
+export interface RemoteTransactionSigner {
+  readonly address: string;
+  /** Returns the signed transaction as hex, without a sidecar, after verifying that it matches the request. */
+  requestTransaction(transaction: UnsignedTransaction, signal: AbortSignal): Promise<string>;
+}
+
+/**
+ * The validator's signing key, used for lane headers and signer set rotations. A remote key returns a promise, which can
+ * take seconds or reject with a retriable error, so never wait for it inside a database transaction.
+ */
 export interface AttestationSigner {
   readonly address: string;
   /** 64-byte EIP-2098 signature over a header for `target`. */
-  signHeader(header: Header, target: Target): string;
-  signRotation(rotation: Rotation, target: Target): string;
+  signHeader(header: Header, target: Target, signal?: AbortSignal): string | Promise<string>;
+  signRotation(rotation: Rotation, target: Target, signal?: AbortSignal): string | Promise<string>;
 }
 
-/** The validator's signing key, used for certificates of rollup batches. */
+/** The validator's signing key, used for certificates of rollup batches. It can be remote, like `AttestationSigner`. */
 export interface CertificateSigner {
   readonly address: string;
   /** 64-byte EIP-2098 signature. */
-  signCertificate(certificate: Certificate, target: RollupTarget): string;
+  signCertificate(certificate: Certificate, target: RollupTarget, signal?: AbortSignal): string | Promise<string>;
 }
 
 export interface Clock {

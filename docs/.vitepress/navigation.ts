@@ -44,7 +44,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-validator host-site reverse-proxy maintenance monitoring runbook gas-repricing report-validator",
+        "run-validator host-site reverse-proxy remote-signers maintenance monitoring runbook gas-repricing report-validator",
       ),
     ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),

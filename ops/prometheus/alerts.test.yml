@@ -80,6 +80,44 @@ tests:
             exp_annotations:
               summary: A relayer cannot write to its database, so it cannot sign
               runbook: docs/guides/operate/runbook.md#storedown
+  - name: RemoteSignerDown fires for an outage, and not for one failed request
+    interval: 1m
+    input_series:
+      - series: relayer_remote_signer_up{instance="relayer",key="signer"}
+        values: 1 0 0 1x7 0x20
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RemoteSignerDown
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: RemoteSignerDown
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: relayer, key: signer }
+            exp_annotations:
+              summary: The remote signer of the key signer is unreachable or does not sign
+              runbook: docs/guides/operate/runbook.md#remotesignerdown
+  - name: RemoteSignerSlow fires for the slow key only
+    interval: 1m
+    input_series:
+      - series: relayer_remote_signer_seconds_sum{instance="relayer",key="signer"}
+        values: 0+20x60
+      - series: relayer_remote_signer_seconds_count{instance="relayer",key="signer"}
+        values: 0+10x60
+      - series: relayer_remote_signer_seconds_sum{instance="relayer",key="sender"}
+        values: 0+1x60
+      - series: relayer_remote_signer_seconds_count{instance="relayer",key="sender"}
+        values: 0+10x60
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RemoteSignerSlow
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: RemoteSignerSlow
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: relayer, key: signer }
+            exp_annotations:
+              summary: The remote signer of the key signer takes more than one second per signature
+              runbook: docs/guides/operate/runbook.md#remotesignerslow
   - name: StoreSlow fires
     interval: 1m
     input_series:

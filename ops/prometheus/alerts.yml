@@ -48,6 +48,24 @@ groups:
         annotations:
           summary: "A small database write takes more than one second"
           runbook: docs/guides/operate/runbook.md#storeslow
+      - alert: RemoteSignerDown
+        expr: >-
+          relayer_remote_signer_up == 0
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The remote signer of the key {{ $labels.key }} is unreachable or does not sign"
+          runbook: docs/guides/operate/runbook.md#remotesignerdown
+      - alert: RemoteSignerSlow
+        expr: >-
+          rate(relayer_remote_signer_seconds_sum[10m]) / rate(relayer_remote_signer_seconds_count[10m]) > 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The remote signer of the key {{ $labels.key }} takes more than one second per signature"
+          runbook: docs/guides/operate/runbook.md#remotesignerslow
       - alert: LogDropped
         expr: >-
           increase(relayer_log_lines_dropped_total[15m]) > 0

@@ -26,7 +26,7 @@ export interface Target {
   readonly gateway: string;
 }
 
-const HEADER_TYPES = {
+export const HEADER_TYPES = {
   Header: [
     { name: "source", type: "uint64" },
     { name: "sourceBlock", type: "uint64" },
@@ -38,7 +38,7 @@ const HEADER_TYPES = {
   ],
 };
 
-const ROTATION_TYPES = {
+export const ROTATION_TYPES = {
   Rotation: [
     { name: "epoch", type: "uint64" },
     { name: "validUntil", type: "uint64" },

@@ -60,6 +60,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
     chains,
     lanes: given.lanes.flatMap(([one, other]) => lanesOf(chainNamed(one), chainNamed(other))),
     signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),
+    ...(given.nextSigner && { nextSigner: keyOf(given.nextSigner, undefined, directory) }),
     sender: keyOf(given.sender, environment.RELAYER_SENDER_PASSWORD_FILE, directory),
     store: storeOf(given.store, environment.DATABASE_URL, directory),
     api: { ...given.api, publicUrl: given.api.publicUrl },
@@ -149,7 +150,7 @@ function keyOf(
   passwordFile: string | undefined,
   directory: string,
 ): KeySource | undefined {
-  if (source === undefined || "privateKey" in source) return source;
+  if (source === undefined || !("keystore" in source)) return source;
   const password = passwordFile ?? source.passwordFile;
   return {
     keystore: resolve(directory, source.keystore),

@@ -66,7 +66,9 @@ export function startMonitor(
   // A process without roles does not poll any chain and reports only on its database.
   const isIdle = !Object.values(config.roles).some(Boolean);
   const seen = isIdle ? { ...config, chains: [], lanes: [], peers: { static: [], fromRegistry: false } } : config;
-  const conditions = roles.flatMap(({ name, check }) => (check === undefined ? [] : [[name, check] as const]));
+  const conditions = [...roles, context.signerMonitor].flatMap(({ name, check }) =>
+    check === undefined ? [] : [[name, check] as const],
+  );
   const readiness = new Readiness(readinessChecks(seen), clock, {
     store: () => store.check(),
     ...Object.fromEntries(conditions),
@@ -76,10 +78,13 @@ export function startMonitor(
     ...{ config: seen, readiness },
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
     sender: [...txManagers.values()][0]?.address,
-    signer: context.signer?.address,
+    signer: context.signers[0]?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
-  return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };
+  return {
+    readiness: () => readiness.report(),
+    run: async (signal) => void (await Promise.all([monitor(deps, signal), context.signerMonitor.run(signal)])),
+  };
 }
 
 /**

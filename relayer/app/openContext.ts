@@ -1,4 +1,3 @@
-import { Wallet } from "ethers";
 import { isBsc } from "../../protocol/chains";
 import { followsRollup, type ChainConfig, type RelayerConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
@@ -15,7 +14,9 @@ import { Store } from "../store/store";
 import { lockStore } from "../store/storeLock";
 import { pollingOf } from "./polling";
 import { txManagersOf } from "./txManagers";
-import { KeySigner, loadPrivateKey, type KeyOptions } from "../../runtime/config/keystore";
+import { KeySigner, type KeyOptions } from "../../runtime/config/keystore";
+import { RemoteKey } from "../../runtime/signers/remoteKey";
+import { SignerMonitor } from "../../runtime/signers/signerMonitor";
 
 /**
  * Opens the resources that all roles share. These are the keys, the database, and each chain's reader and transaction
@@ -28,7 +29,10 @@ export async function openContext(
   prompt: KeyOptions["prompt"],
   closables: Closable[],
 ): Promise<Context> {
-  const { signer, wallet } = await loadKeys(config, { prompt, warn: (message, context) => log.warn(context, message) });
+  const metrics = new Metrics();
+  const signerMonitor = new SignerMonitor({ log, metrics: metrics.remoteSigners, clock: systemClock });
+  const keyOptions: KeyOptions = { prompt, warn: (message, context) => log.warn(context, message) };
+  const { signers, senderKey } = await openKeys(config, signerMonitor, keyOptions);
   requireTrustedBlocks(config);
   const state = followsRollup(config) ? config.rollup?.directory : undefined;
   for (const folder of [state, config.rollup?.snapshots, config.rollup?.sequencer?.directory]) {
@@ -38,30 +42,38 @@ export async function openContext(
   if (lock !== undefined) closables.unshift({ name: "store lock", close: async () => lock.release() });
   const store = await Store.open(config.store, (error) => log.warn({ error }, "store connection failed"));
   closables.unshift({ name: "store", close: () => store.close() });
-  const metrics = new Metrics();
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
   return {
-    ...{ config, log, metrics, clock: systemClock, store, signer },
+    ...{ config, log, metrics, clock: systemClock, store, signers, senderKey, signerMonitor },
     peers: new PeerList(config),
     readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })])),
-    txManagers: wallet === undefined ? new Map() : txManagersOf(config, { wallet, store, log, metrics }),
+    txManagers: senderKey === undefined ? new Map() : txManagersOf(config, { wallet: senderKey, store, log, metrics }),
   };
 }
 
-interface Keys {
-  readonly signer: KeySigner | undefined;
-  readonly wallet: Wallet | undefined;
-}
-
-/** Loads the keys that the roles need. */
-async function loadKeys({ roles, send, signer, sender }: RelayerConfig, options: KeyOptions): Promise<Keys> {
-  const { attestor, certifier, deliverer, watchtower, challenger, sequencer } = roles;
-  const signs = attestor || certifier;
+/** Opens the keys that the roles need. */
+async function openKeys(
+  config: RelayerConfig,
+  monitor: SignerMonitor,
+  options: KeyOptions,
+): Promise<Pick<Context, "signers" | "senderKey">> {
+  const { attestor, certifier, deliverer, watchtower, challenger, sequencer } = config.roles;
+  const signers: Context["signers"][number][] = [];
+  for (const name of attestor || certifier ? (["signer", "nextSigner"] as const) : []) {
+    const source = config[name];
+    if (source === undefined) continue;
+    const key = await monitor.open(name, source, options);
+    if (key.address === signers[0]?.address) {
+      throw new RelayerError("CONFIG_INVALID", "signer and nextSigner are the same key. Delete nextSigner.");
+    }
+    signers.push(key instanceof RemoteKey ? key : new KeySigner(key.privateKey));
+  }
+  const { send, sender } = config;
   const sends = send && (deliverer || watchtower || certifier || challenger || sequencer);
   return {
-    signer: signs && signer !== undefined ? new KeySigner(await loadPrivateKey(signer, options)) : undefined,
-    wallet: sends && sender !== undefined ? new Wallet(await loadPrivateKey(sender, options)) : undefined,
+    signers,
+    senderKey: sends && sender !== undefined ? await monitor.open("sender", sender, options) : undefined,
   };
 }
 

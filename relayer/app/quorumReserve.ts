@@ -1,3 +1,4 @@
+import { ZeroAddress } from "ethers";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { quorumOf } from "../../protocol/crosschain/quorum";
 import { operatorView } from "../cassini/operatorStatus";
@@ -29,10 +30,13 @@ export async function quorumReserve(
 ): Promise<QuorumReserve> {
   const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const { signers } = await access.currentEpoch(signal);
+  // Compare validators instead of keys, because the epoch may contain this validator's other key during a key rotation.
+  const ownOperator = own === "" ? undefined : (await view("keyOf", own)).operator;
   const found = await Promise.all(
     signers.map(async (signer) => {
       if (signer === own) return [];
       const { operator } = await view("keyOf", signer);
+      if (operator === ownOperator && operator !== ZeroAddress) return [];
       const { publicUrl } = operatorView(await view("operatorOf", operator));
       return (await respondsOk(peerRequest(config), publicUrl, "ready", signal)) ? [] : [operator];
     }),

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Wallet } from "ethers";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import { systemClock } from "../../runtime/systemClock";
+import type { TransactionSigner } from "../../runtime/txManager/envelope";
 import { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import type { LeaseClaimant } from "../../runtime/txManager/senderLease";
@@ -11,7 +11,7 @@ import type { TransactionStore } from "../../runtime/txManager/transactionStore"
 import type { Store } from "../store/store";
 
 interface TxManagerDeps {
-  readonly wallet: Wallet;
+  readonly wallet: TransactionSigner;
   readonly store: Store;
   readonly log: Log;
   readonly metrics: Metrics;

@@ -11,7 +11,7 @@ import type {
 import type { Store } from "../store/store";
 import type { Authority } from "./epochs/authorityEpochs";
 import type { Emit, Part } from "./cassiniEvents";
-import type { DeliveryLimits } from "./deliverer/deliveryPlan";
+import type { DeliveryLimits, Participant } from "./deliverer/deliveryPlan";
 import { SharedLogs } from "./watcher/sharedLogs";
 import { SignerSets } from "./signerSets";
 
@@ -37,8 +37,8 @@ export interface CassiniDeps {
   readonly lanes: readonly LaneEnds[];
   readonly chains: ReadonlyMap<bigint, CassiniChain>;
   readonly store: Store;
-  /** The validator's signing key. If absent, the relayer signs nothing. */
-  readonly signer?: AttestationSigner;
+  /** The validator's signing keys: none if the relayer signs nothing, and two during a key rotation. */
+  readonly signers: readonly AttestationSigner[];
   /** Currently known peers. */
   readonly peers: () => readonly AttestationPeer[];
   /**
@@ -93,6 +93,16 @@ export class CassiniRun {
     this.logs = new Map(
       [...gateways].map(([chainId, gateway]) => [chainId, new SharedLogs(gateway, this.chain(chainId).reader)]),
     );
+  }
+
+  /** The addresses of the validator's signing keys. */
+  get ownKeys(): readonly string[] {
+    return this.deps.signers.map(({ address }) => address);
+  }
+
+  /** Returns the addresses that determine this validator's turn to send: its signing keys, or else `fallback`. */
+  operatorOr(fallback: string): Participant {
+    return this.ownKeys.length > 0 ? this.ownKeys : fallback;
   }
 
   chain(chainId: bigint): CassiniChain {

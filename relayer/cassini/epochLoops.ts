@@ -5,6 +5,7 @@ import { whileSending } from "../../runtime/txManager/whileSending";
 import { AuthorityEpochs, type Authority } from "./epochs/authorityEpochs";
 import type { CassiniChain, CassiniRun } from "./cassiniRun";
 import type { Part } from "./cassiniEvents";
+import type { Participant } from "./deliverer/deliveryPlan";
 import { EpochPublisher } from "./epochs/epochPublisher";
 import { targetOf } from "./lane";
 import { LivenessKeeper } from "./liveness/livenessKeeper";
@@ -30,12 +31,12 @@ export class EpochLoops {
 
   /** Resolves when all loops have ended. */
   async ended(): Promise<void> {
-    const { signer, lanes } = this.run.deps;
+    const { signers, lanes } = this.run.deps;
     const { txManager } = this.home;
     const gateways = gatewaysBut(this.authority, lanes);
     await Promise.all([
       ...(txManager === undefined ? [] : [this.keepAlive(txManager), this.publish(txManager)]),
-      ...(signer === undefined ? [] : [this.sign(signer, gateways)]),
+      ...signers.map((signer) => this.sign(signer, gateways)),
       ...gateways.map((gateway) => this.deliver(gateway)),
     ]);
   }
@@ -43,11 +44,11 @@ export class EpochLoops {
   private async keepAlive(txManager: TxManager): Promise<void> {
     const { liveness, chainId } = this.authority;
     if (liveness === undefined) return;
-    const { signer, lanes } = this.run.deps;
+    const { lanes } = this.run.deps;
     const fromHome = lanes.filter(({ sourceChainId }) => sourceChainId === chainId);
     const keeper = new LivenessKeeper({ ...this.authority, liveness }, fromHome, {
       ...{ ...this.turns, reader: this.home.reader, txManager, operator: this.operator },
-      ...(signer !== undefined && { signer: signer.address }),
+      ownKeys: this.run.ownKeys,
     });
     await this.every("liveness", async (until) => {
       await whileSending(txManager, (term) => keeper.step(term), until);
@@ -74,17 +75,17 @@ export class EpochLoops {
   }
 
   private async deliver(gateway: Target): Promise<void> {
-    const { signer, peers } = this.run.deps;
+    const { peers } = this.run.deps;
     const { reader, txManager } = this.run.chain(gateway.chainId);
     if (txManager === undefined) return;
-    const operator = signer?.address ?? txManager.address;
+    const operator = this.run.operatorOr(txManager.address);
     const relay = new RotationRelay(gateway, { ...this.turns, epochs: this.epochs, reader, txManager, operator });
     await this.every("rotation deliverer", (until) => relay.step(peers(), until));
   }
 
-  /** The address that determines this validator's turn to send transactions on the home chain. */
-  private get operator(): string {
-    return this.run.deps.signer?.address ?? this.home.payout;
+  /** The addresses that determine this validator's turn to send transactions on the home chain. */
+  private get operator(): Participant {
+    return this.run.operatorOr(this.home.payout);
   }
 
   /** The dependencies shared by all tasks that validators take turns to perform. */

@@ -30,12 +30,12 @@ export class LaneLoops {
 
   /** Resolves when all loops have ended. */
   async ended(): Promise<void> {
-    const { signer } = this.run.deps;
+    const { signers } = this.run.deps;
     const { txManager } = this.target;
     await Promise.all([
       this.watch(),
       this.collect(),
-      signer === undefined ? undefined : this.sign(signer),
+      ...signers.map((signer) => this.sign(signer)),
       txManager === undefined ? undefined : this.deliver(txManager),
     ]);
   }
@@ -63,6 +63,7 @@ export class LaneLoops {
     const { store, peers, clock, emit } = run.deps;
     const attestor = new Attestor(lane, {
       ...{ signer, source: source.reader, target: target.reader, store, sets: run.sets, peers, clock, emit },
+      ownKeys: run.ownKeys,
     });
     const listener = this.watched.listen();
     const step = async (until: AbortSignal): Promise<void> => {
@@ -105,10 +106,10 @@ export class LaneLoops {
 
   private deliver(txManager: TxManager): Promise<void> {
     const { lane, run, source, target } = this;
-    const { store, clock, emit, signer } = run.deps;
+    const { store, clock, emit } = run.deps;
     const deliverer = new Deliverer(lane, {
       ...{ target: target.reader, txManager, store, sets: run.sets, clock, emit },
-      operator: signer?.address ?? txManager.address,
+      operator: run.operatorOr(txManager.address),
       options: { ...run.options, limits: target.limits ?? DEFAULT_LIMITS, payout: source.payout },
     });
     const listener = this.deliverable.listen();

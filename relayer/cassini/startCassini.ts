@@ -24,12 +24,12 @@ export function startCassini(context: Context): Role {
 }
 
 function depsOf(context: Context): CassiniDeps {
-  const { config, log, metrics, clock, store, peers, signer } = context;
+  const { config, log, metrics, clock, store, peers, signers } = context;
   const home = config.chains.find(({ registry }) => registry !== undefined);
   return {
     ...{ store, lanes: config.lanes, chains: chainsOf(context), clock },
     peers: peers.madeBy((publicUrl, request) => new HttpPeer(publicUrl, request)),
-    ...(config.roles.attestor && signer !== undefined && { signer }),
+    signers: config.roles.attestor ? signers : [],
     ...(home?.registry !== undefined && {
       authority: {
         ...{ chainId: home.chainId, gateway: home.gateway, registry: home.registry },
@@ -40,14 +40,14 @@ function depsOf(context: Context): CassiniDeps {
   };
 }
 
-function chainsOf({ config, readers, txManagers, signer }: Context): ReadonlyMap<bigint, CassiniChain> {
+function chainsOf({ config, readers, txManagers, signers }: Context): ReadonlyMap<bigint, CassiniChain> {
   return new Map(
     config.chains.map(({ chainId, startBlock, pollMs, payout }) => {
       const txManager = txManagers.get(chainId);
       const chain = {
         ...{ reader: readers.get(chainId) as Reader, startBlock, pollMs },
         ...(config.roles.deliverer && txManager !== undefined && { txManager }),
-        payout: payout ?? txManager?.address ?? signer?.address ?? ZeroAddress,
+        payout: payout ?? txManager?.address ?? signers[0]?.address ?? ZeroAddress,
       };
       return [chainId, chain];
     }),

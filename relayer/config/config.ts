@@ -126,6 +126,8 @@ export interface RelayerConfig {
   /** Lanes in both directions. */
   readonly lanes: readonly LaneEnds[];
   readonly signer: KeySource | undefined;
+  /** The key that replaces `signer` during a key rotation. Each of the two signs for the epochs that contain it. */
+  readonly nextSigner?: KeySource | undefined;
   readonly sender: KeySource | undefined;
   readonly store: StoreLocation;
   readonly api: {

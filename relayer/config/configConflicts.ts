@@ -40,6 +40,7 @@ export function validateConflicts(value: ConfigDocument, addIssue: AddIssue): vo
     );
   }
   rejectRawKeys(value, addIssue);
+  validateKeys(value, addIssue);
 }
 
 function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
@@ -93,9 +94,20 @@ function validateLanes({ chains, lanes }: ConfigDocument, addIssue: AddIssue): v
   });
 }
 
+function validateKeys({ signer, nextSigner, sender, chains }: ConfigDocument, addIssue: AddIssue): void {
+  if (nextSigner !== undefined && signer === undefined) {
+    addIssue(["nextSigner"], "This setting is only for replacing signer. If you have only one key, set it as signer.");
+  }
+  if (sender === undefined || !("rpc" in sender) || typeof sender.rpc === "string") return;
+  for (const { name, chainId } of chains) {
+    if (`${chainId}` in sender.rpc) continue;
+    addIssue(["sender", "rpc"], `There is no URL for ${name}. Add the URL of a signer for chain ID ${chainId}.`);
+  }
+}
+
 function rejectRawKeys(value: ConfigDocument, addIssue: AddIssue): void {
   if (value.chains.every(({ chainId }) => isLocalChain(chainId))) return;
-  for (const name of ["signer", "sender"] as const) {
+  for (const name of ["signer", "nextSigner", "sender"] as const) {
     const given = value[name];
     if (given === undefined || !("privateKey" in given)) continue;
     addIssue(

@@ -2,6 +2,7 @@ import { isHexString, parseUnits } from "ethers";
 import * as z from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { address } from "../../runtime/json";
+import { signerUrlProblem } from "../../runtime/signers/signerUrl";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "Expected 1 to 32 characters from a-z, 0-9 and -");
 
@@ -59,7 +60,29 @@ const rawKey = z.strictObject({
   privateKey: z.string().refine((value) => isHexString(value, 32), "Expected 32 bytes of hex, 0x-prefixed"),
 });
 
-const key = z.union([keystore, rawKey], "Expected either keystore (with an optional passwordFile) or privateKey");
+const signerUrl = z.string().superRefine((url, context) => {
+  const message = signerUrlProblem(url);
+  if (message !== undefined) context.addIssue({ code: "custom", message });
+});
+
+const remoteKey = z.strictObject({
+  rpc: z.union(
+    [
+      signerUrl,
+      z
+        .record(z.string().regex(/^[1-9]\d*$/), signerUrl)
+        .refine((urls) => Object.keys(urls).length > 0, "Expected at least one URL"),
+    ],
+    "Expected the remote signer's URL, or one URL per chain ID, such as { 56: <URL>, 204: <URL> }",
+  ),
+  address,
+  timeoutMs: milliseconds(100, 60_000).default(10_000),
+});
+
+const key = z.union(
+  [keystore, remoteKey, rawKey],
+  "Expected either keystore (with an optional passwordFile), rpc and address of a remote signer, or privateKey",
+);
 
 const chain = z.strictObject({
   name: chainName,
@@ -186,6 +209,7 @@ export const documentSchema = z.strictObject({
   lanes: z.array(z.tuple([chainName, chainName], "Expected two chain names, such as [bsc, games]")).optional(),
   rollup: rollup.prefault({}),
   signer: key.optional(),
+  nextSigner: key.optional(),
   sender: key.optional(),
   store: z
     .union(

@@ -48,7 +48,7 @@ export interface RollupDeps extends StateSources {
    */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
-  readonly certifier?: { readonly signer: CertifierKey; readonly txManager?: TxManager };
+  readonly certifier?: { readonly signers: readonly CertifierKey[]; readonly txManager?: TxManager };
   readonly challenger?: { readonly txManager: TxManager; readonly payout: string; readonly freezes: boolean };
 }
 

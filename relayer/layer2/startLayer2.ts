@@ -35,7 +35,8 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   if (!followsRollup(config)) return { name: NAME, routes: (api) => nodeRoutes(api, served), run: async () => {} };
 
   const { roles, api, peers } = config;
-  const accounts = { signer: context.signer?.address, sender: context.txManagers.get(chainId)?.address };
+  const signers = context.signers.map((key) => key.address);
+  const accounts = { signers, sender: context.txManagers.get(chainId)?.address };
   const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts, probeKey: newProbeKey() };
   // Start this from the main thread. As a child of the L2 thread, it could be killed inside SQLite, aborting the
   // process.

@@ -13,6 +13,8 @@ import type {
   EpochReader,
   StateReader,
 } from "../../runtime/ports";
+import type { Key } from "../../runtime/signers/openKey";
+import type { SignerMonitor } from "../../runtime/signers/signerMonitor";
 import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import type { Store } from "../store/store";
 
@@ -27,8 +29,11 @@ export interface Context {
   readonly clock: Clock;
   readonly store: Store;
   readonly peers: PeerList;
-  /** Absent if this process signs nothing. */
-  readonly signer: (AttestationSigner & CertificateSigner) | undefined;
+  /** The keys of the settings `signer` and `nextSigner`, in that order. Empty if this process signs nothing. */
+  readonly signers: readonly (AttestationSigner & CertificateSigner)[];
+  /** The key of the sender account. Send transactions only through `txManagers`, which assign the nonces. */
+  readonly senderKey: Key | undefined;
+  readonly signerMonitor: SignerMonitor;
   /** Chain readers by chain ID. */
   readonly readers: ReadonlyMap<bigint, Reader>;
   /** Transaction managers by chain ID. Empty if sending is disabled. */

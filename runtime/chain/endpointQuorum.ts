@@ -197,8 +197,8 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     }
   }
 
-  call(to: string, data: string, signal: AbortSignal): Promise<string> {
-    return this.callInTurn(to, data, this.nextTurn(), signal);
+  call(to: string, data: string, signal: AbortSignal, gasLimit?: bigint): Promise<string> {
+    return this.callInTurn(to, data, this.nextTurn(), signal, gasLimit);
   }
 
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
@@ -209,10 +209,11 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     return orAborted(this.heads.cached(`${to.toLowerCase()} ${data}`, ask), signal);
   }
 
-  private async callInTurn(to: string, data: string, turn: number, signal: AbortSignal): Promise<string> {
+  private async callInTurn(to: string, data: string, turn: number, signal: AbortSignal, gas?: bigint): Promise<string> {
+    const call = { to, data, ...(gas !== undefined && { gas: toQuantity(gas) }) };
     try {
       return await this.pool.first(
-        async (endpoint, abort) => bytes(await endpoint.ask("eth_call", [{ to, data }, "latest"], abort), "eth_call"),
+        async (endpoint, abort) => bytes(await endpoint.ask("eth_call", [call, "latest"], abort), "eth_call"),
         signal,
         turn,
       );

@@ -3,15 +3,31 @@ import { scrypt as nativeScrypt } from "node:crypto";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
-import { certificateDigest } from "../../protocol/layer2/batches/certificate";
-import { headerDigest, rotationDigest } from "../../protocol/crosschain/header";
+import { certificateDigest, type Certificate, type RollupTarget } from "../../protocol/layer2/batches/certificate";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../protocol/crosschain/header";
 import { RelayerError } from "../errors";
 import type { AttestationSigner, CertificateSigner } from "../ports";
 
 /** Where a private key comes from: an encrypted keystore file, or plain text on local chains. */
-export type KeySource =
+export type LocalKeySource =
   | { readonly keystore: string; readonly passwordFile: string | undefined }
   | { readonly privateKey: string };
+
+/** A key that a remote signer holds. */
+export interface RemoteKeySource {
+  readonly address: string;
+  /** The signer's URL, or one URL per decimal chain ID, because a signer signs transactions for only one chain. */
+  readonly rpc: string | Readonly<Record<string, string>>;
+  readonly timeoutMs: number;
+}
+
+export type KeySource = LocalKeySource | RemoteKeySource;
 
 /** scrypt cost of keystores. The light one takes milliseconds, protects nothing and is for local chains only. */
 const SCRYPT_N = 131_072;
@@ -55,7 +71,7 @@ async function warnIfShared(path: string, options: KeyOptions): Promise<void> {
 }
 
 /** Loads a private key; decrypting a keystore takes about a second. */
-export async function loadPrivateKey(source: KeySource, options: KeyOptions): Promise<string> {
+export async function loadPrivateKey(source: LocalKeySource, options: KeyOptions): Promise<string> {
   if ("privateKey" in source) return source.privateKey;
   const json = await readText(source.keystore, "the keystore");
   await warnIfShared(source.keystore, options);
@@ -118,7 +134,7 @@ export async function keystoreAddress(path: string): Promise<string> {
   throw configError("the keystore does not contain an address", path);
 }
 
-/** Signs headers, rotations and certificates; the key is never exposed. */
+/** Signs headers, rotations and certificates with a local key, which is never exposed. */
 export class KeySigner implements AttestationSigner, CertificateSigner {
   readonly address: string;
   readonly #key: SigningKey;
@@ -128,11 +144,11 @@ export class KeySigner implements AttestationSigner, CertificateSigner {
     this.address = computeAddress(this.#key.publicKey);
   }
 
-  signHeader: AttestationSigner["signHeader"] = (header, target) => this.sign(headerDigest(header, target));
+  signHeader = (header: Header, target: Target): string => this.sign(headerDigest(header, target));
 
-  signRotation: AttestationSigner["signRotation"] = (rotation, target) => this.sign(rotationDigest(rotation, target));
+  signRotation = (rotation: Rotation, target: Target): string => this.sign(rotationDigest(rotation, target));
 
-  signCertificate: CertificateSigner["signCertificate"] = (certificate, target) =>
+  signCertificate = (certificate: Certificate, target: RollupTarget): string =>
     this.sign(certificateDigest(certificate, target));
 
   private sign(digest: string): string {
@@ -158,5 +174,6 @@ export function terminalPrompt(): KeyOptions["prompt"] {
 
 /** Address of a key; needs no password. */
 export async function addressOf(source: KeySource): Promise<string> {
+  if ("rpc" in source) return getAddress(source.address);
   return "privateKey" in source ? computeAddress(source.privateKey) : keystoreAddress(source.keystore);
 }

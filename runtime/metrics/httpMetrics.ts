@@ -41,10 +41,10 @@ export class HttpMetrics {
 /**
  * Records a service's requests, and serves them at `/metrics` together with the process's CPU and memory usage. The
  * route responds only to direct requests from this machine, because the same port may be open to the public.
+ * @param registry A registry with further metrics to serve.
  */
-export function serveMetrics(app: FastifyInstance): void {
-  const metrics = new HttpMetrics();
-  const { registry } = metrics;
+export function serveMetrics(app: FastifyInstance, registry = new Registry()): void {
+  const metrics = new HttpMetrics(registry);
   let hasProcessMetrics = false;
   metrics.observe(app);
   app.get("/metrics", async (request, reply) => {

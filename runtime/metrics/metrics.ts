@@ -1,6 +1,7 @@
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { HttpMetrics } from "./httpMetrics";
+import { SignerMetrics } from "./signerMetrics";
 
 /** Label of a lane's direction. */
 export const laneLabel = (lane: LaneEnds): string => `${lane.sourceChainId}>${lane.targetChainId}`;
@@ -12,6 +13,7 @@ const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
 export class Metrics {
   readonly registry = new Registry();
   readonly http = new HttpMetrics(this.registry);
+  readonly remoteSigners = new SignerMetrics(this.registry);
 
   readonly headersSigned = this.counter("headers_signed_total", "Headers signed by this operator", ["lane"]);
   readonly rotationsSigned = this.counter("rotations_signed_total", "Rotations signed by this operator", ["chain"]);

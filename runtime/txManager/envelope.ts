@@ -1,7 +1,7 @@
 import { RLP, type Input } from "@ethereumjs/rlp";
-import { keccak256, type SigningKey } from "ethers";
+import { keccak256, type Signature, type SigningKey } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
-import type { SidecarBlob } from "../ports";
+import type { RemoteTransactionSigner, SidecarBlob, UnsignedTransaction } from "../ports";
 import type { Fees } from "./fees/gasPrice";
 import { EMPTY_BLOB, withSidecar } from "./sidecar";
 import { versionedHash } from "../../protocol/layer2/batches/versionedHash";
@@ -10,11 +10,12 @@ import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 /** Gas of a transaction that only uses up its nonce. */
 export const NOOP_GAS = 21_000n;
 
-/** Key of one account, such as an ethers `Wallet`. */
-export interface TransactionSigner {
-  readonly address: string;
-  readonly signingKey: Pick<SigningKey, "sign">;
-}
+/** The key of one account. It is either local, such as an ethers `Wallet`, or held by a remote signer. */
+export type TransactionSigner =
+  | { readonly address: string; readonly signingKey: Pick<SigningKey, "sign"> }
+  | RemoteTransactionSigner;
+
+export const isRemote = (signer: TransactionSigner): signer is RemoteTransactionSigner => !("signingKey" in signer);
 
 type Call = Pick<
   TransactionRow,
@@ -24,41 +25,55 @@ type Call = Pick<
 /**
  * Signs a stored transaction's call, or a no-op in its place, as an EIP-155 or EIP-1559 transaction. If the fees
  * include a blob gas price, it is signed as an EIP-4844 transaction.
- *
- * The encoding is done here because ethers would block the thread for a quarter of a block time to encode a
- * maximum-size transaction.
  */
-export function signAttempt(
-  { signingKey }: TransactionSigner,
+export async function signAttempt(
+  signer: TransactionSigner,
   row: Call,
   kind: TransactionAttempt["kind"],
   fees: Fees,
-): string {
+  signal: AbortSignal,
+): Promise<string> {
   const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
   const { chainId, nonce } = row;
   const { gasLimit, to, data } = kind === "call" ? row : { gasLimit: NOOP_GAS, to: row.sender, data: "0x" };
-  const value = kind === "call" ? (row.value ?? 0n) : 0n;
-  const call = [gasLimit, hexToBytes(to), value, hexToBytes(data)];
-  const sign = (
-    type: readonly number[],
-    fields: readonly Input[],
-    unsignedEnd: readonly Input[] = [],
-    firstV = 0n,
-  ): string => {
-    const encode = (end: readonly Input[]): Buffer =>
-      Buffer.concat([Buffer.from(type), RLP.encode([...fields, ...end])]);
-    const { yParity, r, s } = signingKey.sign(keccak256(encode(unsignedEnd)));
-    return `0x${encode([firstV + BigInt(yParity), BigInt(r), BigInt(s)]).toString("hex")}`;
+  const blobs = maxFeePerBlobGas === undefined ? [] : carriedBy(row, kind);
+  const transaction: UnsignedTransaction = {
+    type: maxFeePerBlobGas !== undefined ? 3 : fees.legacy ? 0 : 2,
+    ...{ chainId, nonce, gasLimit, to, data, value: kind === "call" ? (row.value ?? 0n) : 0n },
+    ...{ maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas: maxFeePerBlobGas ?? 0n },
+    blobVersionedHashes: blobs.map(({ commitment }) => versionedHash(commitment)),
   };
-  const accessList: Input = [];
-  const typed = [chainId, nonce, maxPriorityFeePerGas, maxFeePerGas, ...call, accessList];
-  if (maxFeePerBlobGas !== undefined) {
-    const hashes = carriedBy(row, kind).map(({ commitment }) => hexToBytes(versionedHash(commitment)));
-    return sign([3], [...typed, maxFeePerBlobGas, hashes]);
-  }
-  return fees.legacy
-    ? sign([], [nonce, maxFeePerGas, ...call], [chainId, 0n, 0n], 2n * chainId + 35n)
-    : sign([2], typed);
+  if (isRemote(signer)) return signer.requestTransaction(transaction, signal);
+  return encodeSigned(transaction, signer.signingKey.sign(signingHash(transaction)));
+}
+
+/** Returns a transaction's fields by name, in the order of its RLP encoding and without the signature. */
+export function fieldsOf(transaction: UnsignedTransaction): Readonly<Record<string, Input>> {
+  const { type, chainId, nonce, gasLimit, value, maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = transaction;
+  const call = { gasLimit, to: hexToBytes(transaction.to), value, data: hexToBytes(transaction.data) };
+  if (type === 0) return { nonce, gasPrice: maxFeePerGas, ...call };
+  const typed = { chainId, nonce, maxPriorityFeePerGas, maxFeePerGas, ...call, accessList: [] };
+  const blobVersionedHashes = transaction.blobVersionedHashes.map((hash) => hexToBytes(hash));
+  return type === 2 ? typed : { ...typed, maxFeePerBlobGas, blobVersionedHashes };
+}
+
+/**
+ * Encodes a transaction's fields followed by `end`. The encoding is done here because ethers would block the thread for
+ * a quarter of a block time to encode a maximum-size transaction.
+ */
+function encode(transaction: UnsignedTransaction, end: readonly Input[]): Buffer {
+  const prefix = transaction.type === 0 ? [] : [transaction.type];
+  return Buffer.concat([Buffer.from(prefix), RLP.encode([...Object.values(fieldsOf(transaction)), ...end])]);
+}
+
+/** Returns the hash that the sender signs. */
+export const signingHash = (transaction: UnsignedTransaction): string =>
+  keccak256(encode(transaction, transaction.type === 0 ? [transaction.chainId, 0n, 0n] : []));
+
+/** Returns a signed transaction as hex, without a sidecar. */
+export function encodeSigned(transaction: UnsignedTransaction, { yParity, r, s }: Signature): string {
+  const firstV = transaction.type === 0 ? 2n * transaction.chainId + 35n : 0n;
+  return `0x${encode(transaction, [firstV + BigInt(yParity), BigInt(r), BigInt(s)]).toString("hex")}`;
 }
 
 /** Signed transaction with its sidecar, as nodes accept it. */

@@ -1,10 +1,11 @@
+import { setImmediate } from "node:timers/promises";
 import { formatUnits, keccak256 } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
 import { RelayerError, describeError } from "../errors";
 import type { Clock, TransactionOutcome } from "../ports";
 import { broadcast, type Broadcast } from "./broadcast";
 import { type EndpointPool } from "../chain/endpoints/endpointPool";
-import { broadcastForm, signAttempt, type TransactionSigner } from "./envelope";
+import { broadcastForm, isRemote, signAttempt, type TransactionSigner } from "./envelope";
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
 import type { TxManagerEvent } from "./txManagerEvents";
@@ -71,6 +72,11 @@ export class OpenTransaction {
   /** The reason of the last alert, so that the same alert is not reported repeatedly. */
   private alerted: string | undefined;
   private isClosed = false;
+  /** Set while a remote signer is being asked for a signature. Aborting it cancels the request. */
+  private signing: AbortController | undefined;
+  private onSigning: () => void = () => undefined;
+  /** The monotonic time before which a signer that has failed is not asked again. */
+  private signsFrom = Number.NEGATIVE_INFINITY;
 
   constructor(
     private current: TransactionRow,
@@ -96,6 +102,10 @@ export class OpenTransaction {
     return this.isTaken;
   }
 
+  private get maySign(): boolean {
+    return !this.isClosed && this.deps.clock.monotonic() >= this.signsFrom;
+  }
+
   /** Latest attempt with the current nonce. */
   private get latest(): TransactionAttempt | undefined {
     return this.current.attempts.findLast(({ nonce }) => nonce === this.current.nonce);
@@ -107,6 +117,7 @@ export class OpenTransaction {
       const { signal } = new AbortController();
       const { latest } = this;
       if (latest !== undefined) return this.broadcast(latest, signal);
+      if (!this.maySign) return;
       const { market } = this.deps;
       const fees = await (this.current.blobs === undefined ? market.fees(signal) : market.blobFees(signal));
       await this.replace("call", fees, "sent", signal);
@@ -118,17 +129,21 @@ export class OpenTransaction {
    * meantime.
    */
   hurry(): void {
-    if (!this.isTaken) this.start();
+    if (!this.isTaken && this.signing === undefined) this.start();
   }
 
   /** Continues with another nonce. */
   async restart(row: TransactionRow): Promise<void> {
-    await this.working;
+    // A signature for the old nonce would be useless, so do not wait for one.
+    while (!(await this.isIdle())) {
+      this.signing?.abort(new Error("the transaction has a new nonce"));
+      await setImmediate();
+    }
     this.current = row;
     this.missing = this.rejected = this.putOff = this.alerted = undefined;
     this.isTaken = false;
     this.wasTaken = this.latest !== undefined;
-    this.restsUntil = Number.NEGATIVE_INFINITY;
+    this.restsUntil = this.signsFrom = Number.NEGATIVE_INFINITY;
     this.bumps = 0;
     this.start();
   }
@@ -155,11 +170,10 @@ export class OpenTransaction {
    * @param isHoldingUp Whether a later transaction from this account is in a pool and waiting for this one.
    */
   async push(isNext: boolean, isHoldingUp: boolean, signal: AbortSignal): Promise<void> {
-    await this.working;
-    if (this.isClosed) return;
+    if (!(await this.isIdle()) || this.isClosed) return;
     if (await this.isDue(signal)) {
       this.start();
-      await this.working;
+      if (!(await this.isIdle())) return;
     }
     const { latest } = this;
     // If pools accept later transactions, they are not really busy, so treat this one as rejected.
@@ -171,6 +185,7 @@ export class OpenTransaction {
     if (rejected !== undefined && !this.wasTaken)
       return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
 
+    if (!this.maySign) return;
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
     // A later transaction may just be waiting for an earlier one. Its own price can be the cause only if it is below
     // the market price.
@@ -178,16 +193,34 @@ export class OpenTransaction {
     const mayRise = latest.kind === "call" && rejected === undefined && this.bumps < limits.maxBumps;
     const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
     if (raised !== undefined) {
-      this.bumps += 1;
-      return this.runExclusive(() => this.replace("call", raised, "bumped", signal));
+      // Count the replacement only once it is signed, so that a signer's outage does not use up the allowed number.
+      return this.advance(() => this.replace("call", raised, "bumped", signal, () => (this.bumps += 1)));
     }
     const noop = bumpedFees(latest, fees, policy, "noop");
-    if (noop !== undefined) return this.runExclusive(() => this.replace("noop", noop, "given_up", signal));
+    if (noop !== undefined) return this.advance(() => this.replace("noop", noop, "given_up", signal));
     const offered = formatUnits(latest.maxFeePerGas, "gwei");
     this.alert({
       kind: "stuck",
       reason: `is not mined at ${offered} gwei per gas, the highest price that maxGasPriceGwei allows`,
     });
+  }
+
+  /**
+   * Resolves to true when the queued steps have finished, or to false as soon as one waits for a remote signer. The
+   * account's polling loop uses this to move on, so that a slow signer does not delay the other transactions.
+   */
+  private isIdle(): Promise<boolean> {
+    return new Promise((resolve) => {
+      if (this.signing !== undefined) return resolve(false);
+      this.onSigning = () => resolve(false);
+      void this.working.then(() => resolve(true));
+    });
+  }
+
+  /** Queues a step, and waits until it has finished or is waiting for a remote signer. */
+  private async advance(step: () => Promise<void>): Promise<void> {
+    void this.runExclusive(step);
+    await this.isIdle();
   }
 
   /** Runs steps one at a time. A failure is reported, and the next poll retries. */
@@ -205,6 +238,7 @@ export class OpenTransaction {
 
   private close(): void {
     this.isClosed = true;
+    this.signing?.abort(new Error("the transaction is settled"));
     this.onClosed(this);
   }
 
@@ -232,17 +266,37 @@ export class OpenTransaction {
     this.alerted = undefined;
   }
 
+  /** Signs an attempt. After a failure, the stored transaction keeps its nonce, and a later poll tries again. */
+  private async sign(row: TransactionRow, kind: TransactionAttempt["kind"], fees: Fees): Promise<string> {
+    const { signer, clock, limits } = this.deps;
+    const request = new AbortController();
+    if (isRemote(signer)) {
+      this.signing = request;
+      this.onSigning();
+    }
+    try {
+      return await signAttempt(signer, row, kind, fees, request.signal);
+    } catch (error) {
+      this.signsFrom = clock.monotonic() + limits.rebroadcastMs;
+      throw error;
+    } finally {
+      this.signing = undefined;
+    }
+  }
+
   /** Signs, stores and broadcasts, always in this order. */
   private async replace(
     kind: TransactionAttempt["kind"],
     fees: Fees,
     event: "sent" | "bumped" | "given_up",
     signal: AbortSignal,
+    onSigned?: () => void,
   ): Promise<void> {
-    const { signer, store, clock, observe } = this.deps;
+    const { store, clock, observe } = this.deps;
     const row = this.current;
     const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
-    const raw = signAttempt(signer, row, kind, fees);
+    const raw = await this.sign(row, kind, fees);
+    onSigned?.();
     const attempt: TransactionAttempt = {
       hash: keccak256(hexToBytes(raw)),
       raw,
@@ -288,7 +342,7 @@ export class OpenTransaction {
     const { kind, maxFeePerGas: offered, maxFeePerBlobGas } = attempt;
     const current = await (maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
     const fees = raisedFees(attempt, current, policy, kind, minPrice);
-    if (fees !== undefined) return this.replace(kind, fees, "bumped", signal);
+    if (fees !== undefined) return this.maySign ? this.replace(kind, fees, "bumped", signal) : undefined;
     const cap = priceCap(policy, kind, maxFeePerBlobGas !== undefined);
     const needed = roundUp(((minPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
     const [max, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));

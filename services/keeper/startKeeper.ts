@@ -1,18 +1,18 @@
-import { Wallet } from "ethers";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
-import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
+import { SignerMetrics } from "../../runtime/metrics/signerMetrics";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, TransactionCall } from "../../runtime/ports";
+import { SignerMonitor } from "../../runtime/signers/signerMonitor";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { JOBS } from "./apps/jobs";
@@ -30,7 +30,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
   try {
     const deps = await openKeeper(config, log, clock, closables);
     const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
-    serveMetrics(api);
+    serveMetrics(api, deps.registry);
     const closing = new AbortController();
     const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
     for (const { contract, addRoutes, open } of JOBS) {
@@ -48,7 +48,10 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
       await workers.at(-1)?.round(ready);
     };
-    const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
+    const parts = [
+      (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
+      (signal: AbortSignal) => deps.signerMonitor.run(signal),
+    ];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
   } catch (error) {
     for (const { close } of closables) await close();
@@ -63,7 +66,9 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
   const { chain, sqlite } = config;
   const warn = (message: string, context: object): void => log.warn(context, message);
-  const signer = new Wallet(await loadPrivateKey(config.sender, { prompt: undefined, warn }));
+  const metrics = new SignerMetrics();
+  const signerMonitor = new SignerMonitor({ log, metrics, clock });
+  const signer = await signerMonitor.open("sender", config.sender, { prompt: undefined, warn });
   const lock = lockStore({ sqlite });
   closables.unshift({ name: "store lock", close: async () => lock?.release() });
   const store = await Store.open({ sqlite });
@@ -89,5 +94,15 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   };
   const access = new ChainAccess(chain);
   const visitors = VisitorRpc.of("keeper", config.visitorRpc, clock);
-  return { ask, request: access.request.bind(access), visitors, txManager, store, clock, log };
+  return {
+    ask,
+    request: access.request.bind(access),
+    visitors,
+    txManager,
+    store,
+    clock,
+    log,
+    signerMonitor,
+    registry: metrics.registry,
+  };
 }

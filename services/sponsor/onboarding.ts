@@ -5,6 +5,7 @@ import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVaul
 import { CLIENT_TOKEN_SECONDS } from "../../protocol/api/tokens";
 import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
+import { isRetriable } from "../../runtime/errors";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
@@ -25,6 +26,14 @@ const ATTEMPTS = 3;
 const MAX_WAITING = 100;
 /** Interval at which the sponsor's layer 2 balance is read while it is sufficient. */
 const PURSE_MS = 30_000;
+/**
+ * How long transfers are rejected without asking a remote signer that has just failed. Otherwise every queued request
+ * would wait for the signer's timeout in turn.
+ */
+const SIGNER_PAUSE_MS = 3_000;
+
+const signerUnavailable = (): HttpError =>
+  new HttpError(503, "BUSY", "The sponsor cannot sign transfers at the moment. Try again later.");
 
 type Balance = LeafNamed<"Balance">;
 
@@ -49,6 +58,8 @@ export class Onboarding {
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private waiting = 0;
+  /** The monotonic time until which transfers are rejected because the remote signer has failed. */
+  private pausedUntil = -Infinity;
   /**
    * Day of the last refill deposit, and the monotonic time at which to check that deposit once more, because a reorg
    * may have dropped it.
@@ -207,15 +218,30 @@ export class Onboarding {
     }
     const own = new L2Account(this.deps.sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(owner)];
-    const signed = await (held === undefined
-      ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
-      : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }));
+    const signed = await this.signUnlessPaused(() =>
+      held === undefined
+        ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
+        : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }),
+    );
     // A transfer from another process has either arrived by now, or competes with this one for the same nonce.
     if ((await this.richest(owner))?.amount !== held?.amount) return "NONCE_USED";
     const release = await this.useToken(client, held === undefined ? ["accounts", purpose] : [purpose]);
     const rejection = await this.submit(signed, shareOf(client), grant);
     if (rejection !== undefined) await release();
     return rejection;
+  }
+
+  /** Calls `sign`. Throws BUSY if the sponsor's remote signer fails, or has failed a moment ago. */
+  private async signUnlessPaused(sign: () => Promise<Uint8Array>): Promise<Uint8Array> {
+    const { clock } = this.deps;
+    if (clock.monotonic() < this.pausedUntil) throw signerUnavailable();
+    try {
+      return await sign();
+    } catch (error) {
+      if (!isRetriable(error)) throw error;
+      this.pausedUntil = clock.monotonic() + SIGNER_PAUSE_MS;
+      throw signerUnavailable();
+    }
   }
 
   /**

@@ -1,4 +1,4 @@
-import { Wallet, formatEther } from "ethers";
+import { formatEther } from "ethers";
 import { buildApi } from "../../relayer/app/api";
 import { startMonitor } from "../../relayer/app/monitor";
 import { openContext } from "../../relayer/app/openContext";
@@ -12,11 +12,11 @@ import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
-import { loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { observeFailure } from "../../runtime/log/observeFailure";
+import type { Key } from "../../runtime/signers/openKey";
 import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { walletSigner } from "../../sdk/layer2/l2Signer";
@@ -74,8 +74,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
     sequencer: new SequencerApi(config.sequencer, fetch),
   };
-  const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
-  const onboarding = new Onboarding(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
+  const onboarding = new Onboarding(deps, await walletSigner(context.senderKey as Key, { chainId, rollup }), chainId);
   const duties = {
     onboarding,
     exits: new Exits(deps),

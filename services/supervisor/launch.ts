@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { Wallet, ZeroHash, concat, formatEther, getCreate2Address, keccak256 } from "ethers";
+import { ZeroHash, concat, formatEther, getCreate2Address, keccak256 } from "ethers";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
@@ -13,9 +13,10 @@ import { RESERVE_GAS } from "../../relayer/app/monitor";
 import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
 import { Store } from "../../relayer/store/store";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
-import { addressOf, loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
+import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
+import { openKey } from "../../runtime/signers/openKey";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { samplesIn } from "../web/gameRoutes";
@@ -93,10 +94,9 @@ export async function launch(site: SiteConfig, say: (line: string) => void, sign
   const store = await Store.open({ sqlite: join(site.directory, "launch.sqlite") });
   try {
     const senders = [site.sequencer?.sender, site.sponsor.relayer.sender] as KeySource[];
-    const [asSequencer, asSponsor] = (await Promise.all(senders.map((key) => sendAs(key, site, store, signal)))) as [
-      Send,
-      Send,
-    ];
+    const [asSequencer, asSponsor] = (await Promise.all(
+      senders.map((key) => sendAs(key, site, store, say, signal)),
+    )) as [Send, Send];
     const { bond = 0n, games = [] } = (await planLaunch(site, signal)) ?? {};
     const paying = async (): Promise<void> => {
       if (bond === 0n) return;
@@ -159,9 +159,17 @@ async function register(
  * Creates a transaction manager for a key, completes its pending transactions, and returns a function that sends calls
  * with it.
  */
-async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: AbortSignal): Promise<Send> {
+async function sendAs(
+  key: KeySource,
+  site: SiteConfig,
+  store: Store,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<Send> {
   const [home] = site.chains;
-  const signer = new Wallet(await loadPrivateKey(key, { prompt: undefined, warn: () => undefined }));
+  const signer = await openKey(key, { prompt: undefined, warn: () => undefined }, () => (error) => {
+    if (error !== undefined) say(`! ${error.message} The request will be repeated.`);
+  });
   const chain = { chainId: home.chainId, endpoints: home.endpoints, timeoutMs: home.requestTimeoutMs };
   const fees = { minGasPrice: home.minGasPrice, maxGasPrice: home.maxGasPrice };
   const txManager = new SimpleTxManager({

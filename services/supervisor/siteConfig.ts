@@ -288,11 +288,11 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   const chains = file.chains.map((chain, at) => siteChainOf(chain, at, folder));
   const [home] = chains as [SiteChain];
   const { gift, dailyGifts, ipPercent } = file.sponsor;
-  const otherKeys = [file.sponsor, file.sequencer].map(
-    (each) => typeof each === "object" && JSON.stringify(each.sender),
-  );
+  const nameOf = (key?: SiteFile["sponsor"]["sender"]) =>
+    key !== undefined && "rpc" in key ? key.address.toLowerCase() : JSON.stringify(key);
+  const otherKeys = [file.sponsor, file.sequencer].map((each) => typeof each === "object" && nameOf(each.sender));
   const problems = [
-    otherKeys.includes(JSON.stringify(file.keeper?.sender)) &&
+    otherKeys.includes(nameOf(file.keeper?.sender)) &&
       "keeper.sender: the keeper needs its own key, which no other service uses.",
     home.deploymentFile.contracts.RollupVault === undefined &&
       "chains.0.deployment: the first entry must be the home chain's deployment file.",

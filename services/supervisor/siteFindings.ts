@@ -10,6 +10,7 @@ import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
 import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
+import { listedFinding, transactionFinding, typedDataFinding } from "../../relayer/app/doctor/remoteKeyFindings";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
@@ -78,7 +79,7 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
         ]),
     ),
   ]);
-  const findings = [...naming("sponsor", own), ...others];
+  const findings = [...naming("sponsor", own), ...others, ...(await remoteKeyFindings(site, signal))];
   if (sequencer === undefined) return findings;
   const [ofLayer2, ofKey] = await Promise.all([
     Promise.all(layer2Findings(sequencer, signal)),
@@ -86,6 +87,25 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
   ]);
   const more = ofLayer2.filter(({ check }) => !own.some((each) => each.check === check));
   return [...findings, ...naming("sequencer", [...more, ...ofKey])];
+}
+
+/** Checks the uses of remote keys that a relayer does not have: the sponsor's layer 2 transfers, and the keeper. */
+function remoteKeyFindings({ sponsor, keeper }: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
+  const { sender } = sponsor.relayer;
+  const findings = sender !== undefined && "rpc" in sender ? [typedDataFinding("sponsor", sender, signal)] : [];
+  if (keeper !== undefined && "rpc" in keeper.sender) {
+    const needs = { chainIds: [keeper.chain.chainId], hasBlobs: false };
+    findings.push(transactionFinding("keeper", keeper.sender, needs, signal));
+  }
+  return Promise.all(findings);
+}
+
+/** Checks that the remote signer of each service that has one responds. */
+function listedFindings({ sequencer, sponsor, keeper }: SiteConfig, signal: AbortSignal): Promise<Finding>[] {
+  const senders = { sequencer: sequencer?.sender, sponsor: sponsor.relayer.sender, keeper: keeper?.sender };
+  return Object.entries(senders).flatMap(([name, sender]) =>
+    sender !== undefined && "rpc" in sender ? [listedFinding(name, sender, signal)] : [],
+  );
 }
 
 /**
@@ -132,7 +152,7 @@ async function serviceFindings(site: SiteConfig, report: SiteReport | undefined)
   return Promise.all(findings);
 }
 
-/** Checks a running site: its services, its timeouts, the rollup and the quorum. */
+/** Checks a running site: its services, its timeouts, the rollup, the quorum and its remote signers. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const report = await siteReport(site);
   return [
@@ -141,6 +161,7 @@ export async function statusFindings(site: SiteConfig, signal: AbortSignal): Pro
     ...(await Promise.all([
       servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),
       quorumFinding(site, signal),
+      ...listedFindings(site, signal),
     ])),
   ];
 }

@@ -1,6 +1,16 @@
-import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type TransactionLike } from "ethers";
+import { Transaction, type TransactionLike } from "ethers";
+import { RpcError } from "../../runtime/chain/endpoints/rpc";
+import { RelayerError, describeError } from "../../runtime/errors";
+import {
+  SignerClient,
+  TRANSACTION_METHODS,
+  TYPED_DATA_METHODS,
+  explainRejection,
+  rawTransactionOf,
+} from "../../runtime/signers/signerClient";
+import { signerUrlProblem } from "../../runtime/signers/signerUrl";
 import { TaskError } from "../taskError";
-import { NoWalletResponseError, lostEndpoint } from "./noResponse";
+import { NoWalletResponseError } from "./noResponse";
 
 /** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
@@ -19,74 +29,66 @@ const DECISION_MS = 60 * 60_000;
  * approving such a request after it has timed out cannot send a transaction. Clef uses the `account_` methods,
  * Web3Signer uses the `eth_` methods, and Frame sends transactions itself.
  */
-const LISTS = ["eth_accounts", "account_list"] as const;
 const SENDS = "eth_sendTransaction";
-const SIGNS = ["eth_signTransaction", "account_signTransaction", SENDS] as const;
-const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", "eth_signTypedData", "account_signTypedData"] as const;
+const SIGNS = [...TRANSACTION_METHODS, SENDS];
+const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", ...TYPED_DATA_METHODS];
 
-/** The JSON-RPC error code for "method not found". */
-const NO_METHOD = -32_601;
-/**
- * Matches error messages that mean that a method is unsupported. This includes "unknown account", because a wallet that
- * lacks a method may forward the request to its node, which does not have the account.
- */
-const NO_METHOD_PATTERN =
-  /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method|unknown account/i;
 const TIMED_OUT = /timed? ?-?out/i;
-
-/** Advice for rejections that come from Clef's configuration and not from the user. */
-const ADVICE: readonly { readonly said: RegExp; readonly advice: string }[] = [
-  { said: /ABI signature|not valid ABI/i, advice: "Start Clef with --advanced." },
-  { said: /chainid .* does not match/i, advice: "Start Clef with --chainid set to this network's chain ID." },
-];
-
-interface RpcResponse {
-  readonly code: number;
-  readonly message: string;
-}
+const NEVER = new AbortController().signal;
 
 /** Client for a wallet's JSON-RPC endpoint. It uses whichever methods the wallet supports. */
 export class WalletEndpoint {
+  /** The wallet's URL without its credentials. */
+  private readonly url: string;
+
   private constructor(
-    private readonly url: string,
-    private readonly rpc: JsonRpcProvider,
+    private readonly client: SignerClient,
     readonly accounts: readonly string[],
-  ) {}
+  ) {
+    this.url = client.name;
+  }
 
   /**
    * Connects to a wallet. Throws if it is unreachable or on another chain. A wallet without `eth_chainId` signs for
    * the chain ID in the transaction.
    */
-  static async open(url: string, chainId: bigint): Promise<WalletEndpoint> {
-    const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
-    const connection = new FetchRequest(url);
-    connection.timeout = DECISION_MS;
-    const rpc = new JsonRpcProvider(connection, Network.from(chainId), options);
-    const { response: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
+  static async open(fullUrl: string, chainId: bigint): Promise<WalletEndpoint> {
+    const problem = signerUrlProblem(fullUrl);
+    if (problem !== undefined) throw new TaskError(`SIGNER_RPC: ${problem}.`);
+    const client = new SignerClient(fullUrl, DECISION_MS);
+    const url = client.name;
+    const stands = (
+      await explained(
+        url,
+        client.request(["eth_chainId"], () => [], NEVER),
+      )
+    )?.result;
     if (stands !== undefined && BigInt(stands as string) !== chainId) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}. Switch it to chain ${chainId}.`,
       );
     }
-    const { response: accounts } = await ask(url, rpc, LISTS, () => []);
+    const accounts = await explained(url, client.accounts(NEVER));
     if (accounts === undefined)
       throw new TaskError(
         `SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`,
       );
-    const shown = accounts as readonly string[];
-    if (shown.length === 0)
+    if (accounts.length === 0)
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`,
       );
-    return new WalletEndpoint(url, rpc, shown.map(getAddress));
+    return new WalletEndpoint(client, accounts);
   }
 
   async sign(transaction: WalletTransaction): Promise<Signed> {
-    const { method, response } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
-    if (method === undefined)
+    const response = await explained(
+      this.url,
+      this.client.request(SIGNS, () => [transaction], NEVER),
+    );
+    if (response === undefined)
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
-    if (method === SENDS) return { hash: response as string };
-    const raw = typeof response === "string" ? response : (response as { readonly raw: string }).raw;
+    if (response.method === SENDS) return { hash: response.result as string };
+    const raw = rawTransactionOf(response.result) as string;
     this.requireSame(Transaction.from(raw), transaction);
     return { raw };
   }
@@ -96,23 +98,24 @@ export class WalletEndpoint {
    * @param payload The typed data, in the JSON format of EIP-712.
    */
   async signTypedData(account: string, payload: unknown): Promise<string> {
-    const { response } = await ask(this.url, this.rpc, SIGNS_TYPED_DATA, (method) =>
-      method.startsWith("eth_") ? [account, JSON.stringify(payload)] : [account, payload],
-    );
+    const response = await explained(this.url, this.client.signTypedData(account, payload, NEVER, SIGNS_TYPED_DATA));
     if (response === undefined) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} does not support signing typed data. If it forwards requests to ` +
           "Clef, set SIGNER_RPC to Clef's own URL.",
       );
     }
-    return response as string;
+    return response.result as string;
   }
 
   async signMessage(account: string, data: string): Promise<string> {
-    const { response } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
+    const response = await explained(
+      this.url,
+      this.client.request(["personal_sign"], () => [data, account], NEVER),
+    );
     if (response === undefined)
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
-    return response as string;
+    return response.result as string;
   }
 
   /** Throws if the wallet changed the transaction. Only the gas settings may differ. */
@@ -132,51 +135,27 @@ export class WalletEndpoint {
   }
 }
 
-/** Calls the first of `methods` that the wallet supports. Returns an empty object if it supports none. */
-async function ask<Method extends string>(
-  url: string,
-  rpc: JsonRpcProvider,
-  methods: readonly Method[],
-  paramsOf: (method: Method) => readonly unknown[],
-): Promise<{ readonly method?: Method; readonly response?: unknown }> {
-  for (const method of methods) {
-    try {
-      return { method, response: await rpc.send(method, [...paramsOf(method)]) };
-    } catch (error) {
-      if (!lacksMethod(responseIn(error))) throw rejectionOf(url, method, error);
-    }
-  }
-  return {};
+/** Waits for a request to the wallet, and turns its failure into a one-line error that says what to do. */
+function explained<Result>(url: string, request: Promise<Result>): Promise<Result> {
+  return request.catch((error: unknown) => Promise.reject(rejectionOf(url, error)));
 }
 
-/** Builds a one-line error from the wallet's own message, without the full request that libraries append. */
-function rejectionOf(url: string, method: string, error: unknown): Error {
-  const response = responseIn(error);
-  const lost = response === undefined ? (lostEndpoint(error) ?? "no response") : undefined;
-  const late = response !== undefined && TIMED_OUT.test(response.message);
-  if (method === SENDS && (response === undefined || late)) {
-    return new NoWalletResponseError(`the wallet at ${url}: ${lost ?? response?.message}`, { cause: error });
+function rejectionOf(url: string, error: unknown): Error {
+  const isRejected = error instanceof RpcError;
+  const method = isRejected ? error.method : error instanceof RelayerError ? error.context.method : undefined;
+  const reason = describeError(error).replace(`${url}: `, "");
+  const isLate = isRejected && TIMED_OUT.test(reason);
+  if (method === SENDS && (!isRejected || isLate)) {
+    return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
   }
-  if (response === undefined) {
+  if (!isRejected) {
     return new TaskError(
-      `SIGNER_RPC: the wallet at ${url} did not respond (${lost}). Start the wallet and allow this request.`,
+      `SIGNER_RPC: the wallet at ${url} did not respond (${reason}). Start the wallet and allow this request.`,
       error,
     );
   }
-  const words = response.message.split("\n", 1)[0] ?? "";
-  const advice = late
-    ? "The request timed out, and approving it now will not send anything. Run this command again."
-    : ADVICE.find(({ said }) => said.test(words))?.advice;
-  return new TaskError(`The wallet rejected the request: ${words}${advice === undefined ? "" : `. ${advice}`}`, error);
-}
-
-/** Returns the JSON-RPC error that the wallet sent, or undefined if it did not respond. */
-function responseIn(error: unknown): RpcResponse | undefined {
-  const { error: inner, info } = error as { readonly error?: unknown; readonly info?: { readonly error?: unknown } };
-  const response = (inner ?? info?.error) as Partial<RpcResponse> | undefined;
-  return typeof response?.message === "string" ? { code: response.code ?? 0, message: response.message } : undefined;
-}
-
-function lacksMethod(response: RpcResponse | undefined): boolean {
-  return response !== undefined && (response.code === NO_METHOD || NO_METHOD_PATTERN.test(response.message));
+  const explanation = isLate
+    ? `${reason}. The request timed out, and approving it now will not send anything. Run this command again.`
+    : explainRejection(error);
+  return new TaskError(`The wallet rejected the request: ${explanation}`, error);
 }

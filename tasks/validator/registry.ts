@@ -67,7 +67,7 @@ export function withKeyParams(definition: ConfigurableTaskDefinition): Configura
     )
     .addOptionalParam("passwordFile", "File that contains the keystore's password (default: prompt for it)")
     .addOptionalParam("signer", "Address of the signing key, if it is stored elsewhere. Requires --consent")
-    .addOptionalParam("consent", "The signing key's 64-byte signature of signerClaimDigest(operator, signer)");
+    .addOptionalParam("consent", "The signing key's consent, which the relayer's keys consent command prints");
 }
 
 /**
@@ -97,8 +97,8 @@ export async function keyWithConsent(
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);
     throw new TaskError(
-      `--consent is missing. Use the key ${signer} to sign the digest ${digest}, and pass the signature in its ` +
-        "64-byte form (EIP-2098).",
+      `--consent is missing. Run \`relayer keys consent ${operator}\` on the relayer's machine to get it. It is the ` +
+        `signature of the digest ${digest} by the key ${signer}, in its 64-byte form (EIP-2098).`,
     );
   }
   return { signer, consent: args.consent };

@@ -19,9 +19,9 @@ withKeyParams(
   await submit(session, `Replace the signing key ${before} with ${signer}`, { to: address, data });
   const due = await registry.publishableFrom();
   session.say(
-    `  the new key takes effect in the next epoch (qcp:rotate, ${fromWhenOn(due, await session.time())}). Keep ` +
-      "signing with the old key until then. Afterwards, set the relayer's signer setting to the new key, restart the " +
-      "relayer, and destroy the old key.",
+    `  the new key takes effect in the next epoch (qcp:rotate, ${fromWhenOn(due, await session.time())}). Before ` +
+      "then, the relayer must be running with the new key as nextSigner and the old key as signer. It then switches " +
+      "by itself. Keep the old key until `relayer status` says that it can be removed.",
   );
   return { signer };
 });

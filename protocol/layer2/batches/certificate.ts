@@ -14,7 +14,7 @@ export interface RollupTarget {
   readonly rollup: string;
 }
 
-const CERTIFICATE_TYPES = {
+export const CERTIFICATE_TYPES = {
   BatchCertificate: [
     { name: "batchHash", type: "bytes32" },
     { name: "number", type: "uint64" },

@@ -69,6 +69,8 @@ async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Pro
   const { signer, roles, chains, api } = config;
   const own = signer === undefined ? undefined : await knownAddress(signer);
   if (own === undefined || !(roles.attestor || roles.certifier)) return [];
+  const nextSigner = config.nextSigner && (await knownAddress(config.nextSigner));
+  const ownKeys = nextSigner === undefined ? [own] : [own, nextSigner];
   const access = new Map(chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
   const home = chains.find(({ registry }) => registry !== undefined);
   const registered =
@@ -78,12 +80,12 @@ async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Pro
           ...registrationFindings(
             new ChainAccess(home),
             home.registry,
-            { signer: own, publicUrl: api.publicUrl },
+            { signer: own, nextSigner, publicUrl: api.publicUrl },
             signal,
           ),
           reserveFinding(config, new ChainAccess(home), home.registry, own, signal),
         ];
-  return Promise.all([...registered, ...(roles.attestor ? [peersFinding(config, access, own, signal)] : [])]);
+  return Promise.all([...registered, ...(roles.attestor ? [peersFinding(config, access, ownKeys, signal)] : [])]);
 }
 
 /** Checks everything that a relayer with this configuration depends on. */

@@ -1,9 +1,17 @@
 import { computeAddress, formatEther, formatUnits } from "ethers";
 import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
-import { addressOf, loadPrivateKey, type KeyOptions, type KeySource } from "../../../runtime/config/keystore";
+import {
+  addressOf,
+  loadPrivateKey,
+  type KeyOptions,
+  type KeySource,
+  type LocalKeySource,
+} from "../../../runtime/config/keystore";
+import { readKeyRotation } from "../keyRotation";
 import { RESERVE_GAS } from "../monitor";
 import { fail, find, type Finding } from "./finding";
+import { transactionFinding, typedDataFinding } from "./remoteKeyFindings";
 
 /**
  * Returns the address of a key, or undefined if its keystore cannot be read. A separate check reports unreadable
@@ -21,20 +29,7 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
   const { signer, sender } = config;
   const { attestor, certifier, deliverer, watchtower, challenger, sequencer } = config.roles;
   if (signer !== undefined && (attestor || certifier)) {
-    findings.push(await openFinding("signer", signer, keys));
-    const address = await knownAddress(signer);
-    for (const chain of config.chains) {
-      if (address === undefined) break;
-      const remedy = "Register this signing key for an active validator. The next epoch will then include it.";
-      findings.push(
-        await find(chain.name, "has the signer in its current epoch", remedy, async () => {
-          const { epoch, signers } = await new ChainAccess(chain).currentEpoch(signal);
-          return signers.includes(address)
-            ? `${address} is one of ${signers.length} signers in epoch ${epoch}`
-            : fail(`${address} is not in epoch ${epoch}`);
-        }),
-      );
-    }
+    findings.push(...(await signerFindings(config, signer, keys, signal)));
   }
   const sharing = deliverer || watchtower || challenger || (certifier && config.send);
   if (config.rollup?.sequencer !== undefined && config.rollup.sequencer.mode !== "calldata") {
@@ -50,7 +45,13 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
   }
   const sends = deliverer || watchtower || challenger || sequencer || (certifier && config.send);
   if (sender !== undefined && sends) {
-    findings.push(await openFinding("sender", sender, keys));
+    const hasBlobs = (config.rollup?.sequencer?.mode ?? "calldata") !== "calldata";
+    const needs = { chainIds: config.chains.map(({ chainId }) => chainId), hasBlobs };
+    findings.push(
+      await ("rpc" in sender
+        ? transactionFinding("sender", sender, needs, signal)
+        : openFinding("sender", sender, keys)),
+    );
     const address = await knownAddress(sender);
     for (const chain of config.chains) {
       if (address === undefined) break;
@@ -76,7 +77,44 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
   return findings;
 }
 
-function openFinding(name: "signer" | "sender", source: KeySource, keys: KeyOptions): Promise<Finding> {
+/** Checks the signing keys, their membership in each chain's signer set, and the progress of a key rotation. */
+async function signerFindings(
+  { nextSigner, chains }: RelayerConfig,
+  signer: KeySource,
+  keys: KeyOptions,
+  signal: AbortSignal,
+): Promise<readonly Finding[]> {
+  const usable = (name: string, source: KeySource): Promise<Finding> =>
+    "rpc" in source ? typedDataFinding(name, source, signal) : openFinding(name, source, keys);
+  const findings = [await usable("signer", signer), ...(nextSigner ? [await usable("nextSigner", nextSigner)] : [])];
+  const [current, next] = [await knownAddress(signer), nextSigner && (await knownAddress(nextSigner))];
+  if (current === undefined) return findings;
+  const own = next === undefined ? [current] : [current, next];
+  const access = chains.map((chain) => new ChainAccess(chain));
+  const remedy = "Register this signing key for an active validator. The next epoch will then include it.";
+  for (const chain of access) {
+    findings.push(
+      await find(chain.config.name, "has the signer in its current epoch", remedy, async () => {
+        const { epoch, signers } = await chain.currentEpoch(signal);
+        const member = own.find((key) => signers.includes(key));
+        return member === undefined
+          ? fail(`${own.join(" or ")} is not in epoch ${epoch}`)
+          : `${member} is one of ${signers.length} signers in epoch ${epoch}`;
+      }),
+    );
+  }
+  if (next === undefined) return findings;
+  const guide = "See docs/guides/operate/maintenance.md#replace-the-signing-key.";
+  const rotation = await find("nextSigner", "replaces the signer", guide, async () => {
+    if (next === current) return fail("signer and nextSigner are the same key");
+    const { stage, summary = "" } =
+      (await readKeyRotation(access, { signer: current, nextSigner: next }, signal)) ?? {};
+    return stage === "misconfigured" ? fail(summary) : summary;
+  });
+  return [...findings, rotation];
+}
+
+function openFinding(name: string, source: LocalKeySource, keys: KeyOptions): Promise<Finding> {
   return find(name, "can be opened", `Check ${name}.keystore and ${name}.passwordFile.`, async () => {
     const address = computeAddress(await loadPrivateKey(source, keys));
     return address === (await addressOf(source)) ? address : fail("the address in the keystore does not match its key");

@@ -12,7 +12,7 @@ import { fail, find, type Finding } from "./finding";
 export function peersFinding(
   config: RelayerConfig,
   access: ReadonlyMap<bigint, ChainAccess>,
-  signer: string,
+  ownKeys: readonly string[],
   signal: AbortSignal,
 ): Promise<Finding> {
   const remedy = "Add more peers to peers.static, enable peers.fromRegistry, or wait for the peers to start.";
@@ -28,7 +28,7 @@ export function peersFinding(
     const unavailable = wanted.filter((_, index) => responses[index] !== true).map(withoutCredentials);
     const sets = await Promise.all([...access.values()].map((chain) => chain.currentEpoch(signal)));
     const needed = Math.max(
-      ...sets.map(({ signers }) => quorumOf(signers.length) - (signers.includes(signer) ? 1 : 0)),
+      ...sets.map(({ signers }) => quorumOf(signers.length) - (ownKeys.some((key) => signers.includes(key)) ? 1 : 0)),
     );
     const summary = `${wanted.length - unavailable.length} of ${wanted.length} responded, ${needed} needed`;
     const named = unavailable.length === 0 ? summary : `${summary}; unreachable: ${unavailable.join(", ")}`;

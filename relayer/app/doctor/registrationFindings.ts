@@ -1,6 +1,7 @@
 import type { ChainAccess } from "../chainAccess";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { operatorView, type OperatorView } from "../../cassini/operatorStatus";
+import type { SigningKeys } from "../keyRotation";
 import { describeValidator, isMember } from "../ownValidator";
 import { fail, find, type Finding } from "./finding";
 
@@ -11,7 +12,7 @@ import { fail, find, type Finding } from "./finding";
 export function registrationFindings(
   access: ChainAccess,
   registry: string,
-  own: { readonly signer: string; readonly publicUrl: string | undefined },
+  own: SigningKeys & { readonly publicUrl: string | undefined },
   signal: AbortSignal,
 ): Promise<Finding>[] {
   const subject = `${access.config.name} registry`;
@@ -19,7 +20,7 @@ export function registrationFindings(
   const operator = (async (): Promise<OperatorView & { readonly account: string }> => {
     for (const account of await view("operators")) {
       const { status, signer, publicUrl } = operatorView(await view("operatorOf", account));
-      if (signer === own.signer) return { account, status, signer, publicUrl };
+      if (signer === own.signer || signer === own.nextSigner) return { account, status, signer, publicUrl };
     }
     return fail(`no operator signs with ${own.signer}`);
   })();
@@ -29,8 +30,8 @@ export function registrationFindings(
     find(
       subject,
       "has an operator with this signer",
-      "Register with validator:register. If you are already registered, set `signer` to your current signing " +
-        "key, which validator:status shows, and restart.",
+      "Register with validator:register. If you are already registered, set `signer` or `nextSigner` to your " +
+        "current signing key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
         const description = describeValidator({ account, status, returnDeadline: await view("closableAt", account) });

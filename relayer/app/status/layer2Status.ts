@@ -22,6 +22,7 @@ export interface RollupReport {
 
 interface Accounts {
   readonly signer: string | undefined;
+  readonly nextSigner?: string | undefined;
   readonly sender: string | undefined;
 }
 
@@ -29,7 +30,7 @@ interface Accounts {
 export async function describeRollup(
   config: RelayerConfig & { readonly rollup: RollupConfig },
   deps: { readonly access: ChainAccess; readonly store: Store; readonly process: OwnProcess },
-  { signer, sender }: Accounts,
+  { signer, nextSigner, sender }: Accounts,
   signal: AbortSignal,
 ): Promise<RollupReport> {
   const { rollup, roles } = config;
@@ -60,10 +61,11 @@ export async function describeRollup(
       );
     }
   }
-  if (roles.certifier && signer !== undefined) {
+  for (const key of [signer, nextSigner]) {
+    if (!roles.certifier || key === undefined) continue;
     const target = { chainId: rollup.chainId, rollup: rollup.address };
-    const last = await store.rollup.lastSigned(target, signer);
-    lines.push(`  certifier ${signer}: ${last === undefined ? "certified nothing yet" : `certified up to ${last}`}`);
+    const last = await store.rollup.lastSigned(target, key);
+    lines.push(`  certifier ${key}: ${last === undefined ? "certified nothing yet" : `certified up to ${last}`}`);
   }
   if (roles.challenger && sender !== undefined) {
     const reward = await view("owed", sender, ZeroAddress);

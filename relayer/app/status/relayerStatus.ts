@@ -10,6 +10,7 @@ import { endpointTrust } from "../endpointTrust";
 import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { askOwnProcess, type OwnProcess } from "./ownProcess";
+import { describeKeys } from "./keyStatus";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
 
@@ -30,6 +31,7 @@ export const NOTHING_NEEDED = "nothing needs the operator";
 /** Addresses of the operator's keys; undefined if not configured. */
 export interface OwnAccounts {
   readonly signer: string | undefined;
+  readonly nextSigner?: string | undefined;
   readonly sender: string | undefined;
 }
 
@@ -67,6 +69,7 @@ export async function describeStatus(
     }
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
+  await describeKeys(status);
   if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
   return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }
@@ -129,7 +132,8 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
 
 async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Promise<void> {
   const { access, signal, lines, needs } = status;
-  const { signer } = status.accounts;
+  const { signer, nextSigner } = status.accounts;
+  const isOwn = (key: string): boolean => key === signer || key === nextSigner;
   const chain = access.get(chainId) as ChainAccess;
   try {
     const { epoch, validUntil, signers } = await chain.currentEpoch(signal);
@@ -138,11 +142,11 @@ async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Pr
     lines.push(`${name}: epoch ${epoch}, ${quorum}, valid until ${isoTime(validUntil)}`);
     const open = await chain.publishableFrom(signal);
     if (open !== undefined) lines.push(`  the registry accepts the next epoch from ${isoTime(open)} on`);
-    lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
+    lines.push(...signers.map((each) => `  ${each}${isOwn(each) ? " (this operator)" : ""}`));
     const now = BigInt(Math.floor(Date.now() / 1_000));
     if (validUntil - now < renewedBeforeSeconds(chainId))
       needs.push(`the signer set of ${name} is only valid until ${isoTime(validUntil)}`);
-    if (signer !== undefined && !signers.includes(signer)) {
+    if (signer !== undefined && !signers.some(isOwn)) {
       needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
     }
   } catch (error) {

@@ -28,8 +28,10 @@ const RECOVERY_PAUSE_MS = 500;
 const RECOVERY_ROUND_MS = 5_000;
 
 /**
- * Signs a lane's headers for the epochs in which this validator is in the signer set. Each signature is stored in the
+ * Signs a lane's headers with one key, for the epochs whose signer set contains that key. Each signature is stored in the
  * database before it is served to peers.
+ *
+ * During a key rotation, each key has its own attestor, so that an unavailable key does not hold up the other.
  */
 export class Attestor {
   private recovered = false;
@@ -45,6 +47,8 @@ export class Attestor {
     private readonly lane: LaneEnds,
     private readonly deps: {
       readonly signer: AttestationSigner;
+      /** The addresses of all of this validator's signing keys, if it holds more than one. */
+      readonly ownKeys?: readonly string[];
       readonly source: ChainReader & EpochReader;
       readonly target: Pick<ChainReader, "finalized" | "laneState">;
       readonly store: Store;
@@ -69,7 +73,7 @@ export class Attestor {
       signal.throwIfAborted();
       if ((await this.signersOf(header.epoch, signal)).includes(signer.address)) {
         try {
-          await store.attestations.sign(this.lane, header, signer);
+          await store.attestations.sign(this.lane, header, signer, signal);
           emit({ kind: "signed", lane: this.lane, header });
         } catch (error) {
           if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
@@ -130,7 +134,8 @@ export class Attestor {
     const { signers } = (this.latest = await this.provenEpoch(signal));
     // A gateway without a signer set needs no signatures.
     if (signers.length === 0) return;
-    const needed = quorumOf(signers.length) - (signers.includes(signer.address) ? 1 : 0);
+    const { ownKeys = [signer.address] } = this.deps;
+    const needed = quorumOf(signers.length) - (ownKeys.some((key) => signers.includes(key)) ? 1 : 0);
     const from = (await store.attestations.lastBlockOf(this.lane, signer.address)) ?? 0n;
     for (;;) {
       const open = peers().filter((peer) => !this.responded.has(peer.publicUrl));

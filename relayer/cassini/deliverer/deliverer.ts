@@ -8,7 +8,7 @@ import { laneId } from "../../store/repositories/laneRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { decodeCallResult, revertName } from "../../../runtime/chain/callResult";
+import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
 import { targetOf } from "../lane";
 import {
   batchesOf,
@@ -19,6 +19,7 @@ import {
   type Backlog,
   type Batch,
   type DeliveryLimits,
+  type Participant,
   type ProvenHeader,
 } from "./deliveryPlan";
 import type { SignerSets } from "../signerSets";
@@ -70,8 +71,11 @@ export class Deliverer {
   private settledBlock = 0n;
   /** True if the last step found no header to deliver. */
   private isIdle = false;
-  /** The number of planned deliveries that reverted in simulation while the target was in state `at`. */
-  private rehearsed = { at: "", rejections: 0 };
+  /**
+   * The numbers of planned deliveries that reverted in simulation (`rejections`) or ran out of gas there (`failures`)
+   * while the target was in state `at`.
+   */
+  private rehearsed = { at: "", rejections: 0, failures: 0 };
 
   constructor(
     private readonly lane: LaneEnds,
@@ -82,8 +86,8 @@ export class Deliverer {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      /** The address that determines this validator's position in the delivery order. */
-      readonly operator: string;
+      /** The addresses that determine this validator's position in the delivery order. */
+      readonly operator: Participant;
       readonly options: DelivererOptions;
     },
   ) {}
@@ -129,10 +133,11 @@ export class Deliverer {
     const before = await store.deliveries.plannedOn(this.lane, view);
     const waitMs = await this.followUp(before, signal);
     if (waitMs !== undefined) return waitMs;
-    if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0 };
+    if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0, failures: 0 };
     const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
     // Only a transaction that was mined can have run out of gas. One that a node rejected needs no higher gas limit.
-    const failures = before.filter((row) => row.status === "failed" && row.transactionHash !== undefined).length;
+    const reverted = before.filter((row) => row.status === "failed" && row.transactionHash !== undefined);
+    const failures = reverted.length + this.rehearsed.failures;
     const plan = await this.plan(view, proven, { attempt: before.length, rejections, failures });
     if (plan === undefined) return undefined;
     await this.send(view, plan, signal);
@@ -275,8 +280,9 @@ export class Deliverer {
   }
 
   /**
-   * Simulates a delivery with `eth_call` against the target's current state. Returns false if another validator has
-   * already delivered or the gateway does not accept the epoch, and throws on any other revert.
+   * Simulates a delivery with `eth_call` against the target's current state, with the gas limit that it will be sent
+   * with. Returns false if that limit is too low, another validator has already delivered or the gateway does not
+   * accept the epoch, and throws on any other revert.
    *
    * This does not estimate gas, because estimation would execute the delivery about twenty times and the plan already
    * includes an upper bound. If a hard fork has made that bound too low, the next attempt doubles it.
@@ -284,13 +290,18 @@ export class Deliverer {
   private async rehearse(plan: Plan, signal: AbortSignal): Promise<boolean> {
     const { target, clock, emit, sets } = this.deps;
     try {
-      await target.call(this.lane.targetGateway, plan.data, signal);
+      await target.call(this.lane.targetGateway, plan.data, signal, plan.gas);
       return true;
     } catch (error) {
       if (!(error instanceof ContractRevert)) throw error;
       const reason = revertName(GATEWAY, error);
       if (reason === "NothingToDeliver") {
         emit({ kind: "overtaken", lane: this.lane, reason });
+        return false;
+      }
+      if (await this.needsMoreGas(plan, signal)) {
+        emit({ kind: "delivery_failed", lane: this.lane, reason: "out of gas in simulation" });
+        this.rehearsed = { ...this.rehearsed, failures: this.rehearsed.failures + 1 };
         return false;
       }
       const { epoch } = plan.header;
@@ -303,6 +314,17 @@ export class Deliverer {
       this.rejectedEpochs.set(epoch, clock.monotonic() + REJECTED_EPOCH_MS);
       return false;
     }
+  }
+
+  /**
+   * Returns true if a delivery that reverted in simulation succeeds with the highest gas limit. The revert data cannot
+   * show this, because running out of gas leaves none.
+   */
+  private async needsMoreGas({ data, gas }: Plan, signal: AbortSignal): Promise<boolean> {
+    const { maxGas } = this.deps.options.limits;
+    if (gas >= maxGas) return false;
+    const result = await this.deps.target.call(this.lane.targetGateway, data, signal, maxGas).catch(revertOf);
+    return !(result instanceof ContractRevert);
   }
 
   /**

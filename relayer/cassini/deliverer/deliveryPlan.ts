@@ -102,8 +102,9 @@ export interface GasConditions {
   /** The target gateway's minimum gas for a message. */
   readonly minGas: bigint;
   /**
-   * The number of transactions that have failed to deliver this backlog. Each one doubles the gas that is allowed for
-   * the same contents, so that deliveries continue after a hard fork has made the constants in this file too low.
+   * The number of deliveries of this backlog that reverted on chain or ran out of gas in simulation. Each one doubles
+   * the gas that is allowed for the same contents, so that deliveries continue after a hard fork has made the constants
+   * in this file too low.
    */
   readonly failures: number;
 }
@@ -259,14 +260,19 @@ export function deliveryOf(backlog: Backlog, { messages, results }: Batch, payou
   });
 }
 
+/** A validator's address in a signer set, or all the addresses that it may have there during a key rotation. */
+export type Participant = string | readonly string[];
+
 /**
  * Returns a validator's position in the delivery order for a given target state. The order is pseudorandom and changes
- * with each state, but all validators compute the same order. An address that is not in `operators` comes last.
+ * with each state, but all validators compute the same order. A validator that is not in `operators` comes last.
  */
-export function turnOf(lane: string, target: TargetState, operators: readonly string[], self: string): number {
+export function turnOf(lane: string, target: TargetState, operators: readonly string[], self: Participant): number {
+  const addresses = [self].flat().map((address) => address.toLowerCase());
+  const member = operators.find((operator) => addresses.includes(operator.toLowerCase()));
+  if (member === undefined) return operators.length;
   const turn = keccak256(concat([lane, wordToHex(target.inSeq), wordToHex(target.ackSeq)]));
   const ticket = (operator: string): string => keccak256(concat([turn, operator]));
-  const own = ticket(self);
-  if (!operators.some((operator) => operator.toLowerCase() === self.toLowerCase())) return operators.length;
+  const own = ticket(member);
   return operators.filter((operator) => ticket(operator) < own).length;
 }

@@ -6,7 +6,7 @@ import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import type { Authority } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
-import { turnOf } from "../deliverer/deliveryPlan";
+import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
@@ -41,7 +41,7 @@ export class EpochPublisher {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      readonly operator: string;
+      readonly operator: Participant;
       readonly staggerMs: number;
       readonly resubmissionTimeoutMs: number;
     },

@@ -7,6 +7,7 @@ import type { Emit } from "../cassiniEvents";
 /**
  * Signs each finalized epoch of the authority gateway as a rotation for every other gateway, even one that is currently
  * unreachable. To catch up later, such a gateway needs signatures from validators who may have left by then.
+ * For the same reason, a replaced key keeps signing rotations for as long as the relayer holds it.
  */
 export class RotationAttestor {
   private signed = 0n;
@@ -29,7 +30,7 @@ export class RotationAttestor {
     if (rotation.restored) return;
     // A gateway accepts signatures from its own current signer set, which may be that of any earlier epoch.
     if (!(await this.wasMemberBefore(rotation.epoch, signal))) return;
-    for (const target of this.targets) await this.sign(rotation, target);
+    for (const target of this.targets) await this.sign(rotation, target, signal);
     this.signed = rotation.epoch;
   }
 
@@ -42,11 +43,11 @@ export class RotationAttestor {
     return false;
   }
 
-  private async sign(rotation: Rotation, target: Target): Promise<void> {
+  private async sign(rotation: Rotation, target: Target, signal: AbortSignal): Promise<void> {
     const { signer, store, emit } = this.deps;
     const own = await store.attestations.rotations(target, rotation.epoch - 1n, { own: true, limit: 64 });
     if (own.some((known) => known.rotation.epoch === rotation.epoch && known.signer === signer.address)) return;
-    await store.attestations.signRotation(target, rotation, signer);
+    await store.attestations.signRotation(target, rotation, signer, signal);
     emit({ kind: "rotation_signed", target, rotation });
   }
 }

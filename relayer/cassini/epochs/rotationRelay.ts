@@ -11,7 +11,7 @@ import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { contractError, revertOf } from "../../../runtime/chain/callResult";
-import { turnOf } from "../deliverer/deliveryPlan";
+import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
 /** The seed of the pseudorandom order in which validators take turns to deliver a rotation. */
@@ -48,7 +48,7 @@ export class RotationRelay {
       readonly clock: Clock;
       readonly emit: Emit;
       readonly txManager: TxManager;
-      readonly operator: string;
+      readonly operator: Participant;
       readonly staggerMs: number;
     },
   ) {}

@@ -12,7 +12,7 @@ import type { Emit, LivenessCall } from "../cassiniEvents";
 import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { decodeCallResult, revertName, revertOf, type RevertName } from "../../../runtime/chain/callResult";
-import { turnOf } from "../deliverer/deliveryPlan";
+import { turnOf, type Participant } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
 /** The seed of the pseudorandom order in which validators take turns to send liveness transactions. */
@@ -81,10 +81,10 @@ export class LivenessKeeper {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      /** The address that determines this validator's turn to send transactions. */
-      readonly operator: string;
-      /** The address of this validator's signing key. If absent, the keeper has no signature of its own to add. */
-      readonly signer?: string;
+      /** The addresses that determine this validator's turn to send transactions. */
+      readonly operator: Participant;
+      /** The addresses of this validator's signing keys. Without one, the keeper has no signature of its own to add. */
+      readonly ownKeys: readonly string[];
       readonly staggerMs: number;
     },
   ) {}
@@ -143,8 +143,8 @@ export class LivenessKeeper {
    * closed.
    */
   private async addMissing(first: bigint, current: bigint, isTurn: IsTurn, signal: AbortSignal): Promise<void> {
-    const { signer } = this.deps;
-    if (signer === undefined) return;
+    const { ownKeys } = this.deps;
+    if (ownKeys.length === 0) return;
     const end = first + (2n * this.slots < MAX_SLOTS ? 2n * this.slots : MAX_SLOTS);
     const now = this.deps.clock.monotonic();
     for (const [slot, seen] of this.settled) {
@@ -159,13 +159,13 @@ export class LivenessKeeper {
         continue;
       }
       const set = await this.deps.sets.of(this.target, check.epoch, signal);
-      const index = set.indexOf(signer);
+      const index = set.findIndex((member) => ownKeys.includes(member));
       if (set.length > 0 && (index < 0 || has(check.signed, index))) {
         this.settled.set(slot, now);
         continue;
       }
       const known = await this.signaturesOf(check.digest);
-      if (!known.has(signer) || !isTurn("addSignatures", slot)) continue;
+      if (!known.has(set[index] ?? "") || !isTurn("addSignatures", slot)) continue;
       const { signers, signatures } = proofOf(set, known, check.signed);
       await this.send("addSignatures", [slot, signers, signatures], slot, check.digest, signal);
     }

@@ -35,7 +35,7 @@ export interface CertifierKey {
    * Signs and stores a certificate. Rejects with SIGNING_CONFLICT if this key has already signed a different batch with
    * the same number.
    */
-  sign(certificate: Certificate): Promise<unknown>;
+  sign(certificate: Certificate, signal: AbortSignal): Promise<unknown>;
 }
 
 /**
@@ -56,8 +56,8 @@ export class Certifier {
       readonly node: Pick<Follower, "at" | "replica">;
       readonly epochs: Pick<CertifierEpochs, "current">;
       readonly view: Pick<RollupView, "isCertified">;
-      /** Absent if this process does not sign. */
-      readonly signer?: CertifierKey;
+      /** The validator's signing keys, of which there are two during a key rotation. Absent if it does not sign. */
+      readonly signers?: readonly CertifierKey[];
       /** Absent if this process does not send. */
       readonly txManager?: TxManager;
       readonly reader: Pick<ChainReader, "estimateGas">;
@@ -82,10 +82,19 @@ export class Certifier {
     const { pending } = this;
     if (pending.length === 0) return;
     const set = await epochs.current(at.block, signal);
-    await this.sign(pending, set, signal);
     const { txManager } = this.deps;
-    if (txManager !== undefined)
-      await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
+    try {
+      await this.sign(pending, set, signal);
+    } finally {
+      // The other validators' signatures may form a quorum even while this validator's remote signer is unavailable.
+      if (txManager !== undefined)
+        await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
+    }
+  }
+
+  /** Returns this validator's key in a signer set, or undefined if it is not a member. */
+  private keyIn(set: readonly string[]): CertifierKey | undefined {
+    return this.deps.signers?.find(({ address }) => set.includes(address));
   }
 
   /**
@@ -108,15 +117,16 @@ export class Certifier {
     { epoch, signers }: CertifierSet,
     signal: AbortSignal,
   ): Promise<void> {
-    const { signer, emit } = this.deps;
-    if (signer === undefined || !signers.includes(signer.address)) return;
+    const { emit } = this.deps;
+    const signer = this.keyIn(signers);
+    if (signer === undefined) return;
     for (const { batch, hash } of pending) {
       signal.throwIfAborted();
       const key = `${hash}:${epoch}`;
       if (this.signed.has(key)) continue;
       const certificate = { batchHash: hash, number: batch.number, epoch };
       try {
-        await signer.sign(certificate);
+        await signer.sign(certificate, signal);
         emit({ kind: "certificate_signed", ...certificate });
       } catch (error) {
         if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
@@ -159,11 +169,11 @@ export class Certifier {
    * and an offline validator delays the submission by one turn.
    */
   private isTurn(hash: string, { signers }: CertifierSet): boolean {
-    const { signer, txManager, clock } = this.deps;
+    const { txManager, clock } = this.deps;
     const now = clock.monotonic();
     if (this.turn?.hash !== hash) this.turn = { hash, since: now };
     const order = [...signers].sort((a, b) => (rankOf(hash, a) < rankOf(hash, b) ? -1 : 1));
-    const place = order.indexOf(signer?.address ?? txManager?.address ?? "");
+    const place = order.indexOf(this.keyIn(signers)?.address ?? txManager?.address ?? "");
     const turns = place < 0 ? order.length : place;
     return now - this.turn.since >= turns * (this.deps.staggerMs ?? STAGGER_MS);
   }

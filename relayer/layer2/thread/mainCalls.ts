@@ -14,15 +14,17 @@ export function mainCalls(
   context: Context,
   { chainId, address }: RollupConfig,
 ): Omit<MainCalls, "checkpoint" | "sendToSockets"> {
-  const { config, log, metrics, clock, store, signer, readers, txManagers } = context;
+  const { config, log, metrics, clock, store, signers, readers, txManagers } = context;
   return {
     ...bound(readers.get(chainId) as Reader, READS),
     ...bound(store.rollup, ROLLUP_RECORDS),
     ...bound(store.transactions, ["find"]),
     // Without a transaction manager, the L2 thread is given no sender address and never calls these.
     ...txManagerCalls(txManagers.get(chainId) as LeasedTxManager),
-    signCertificate: async (certificate) =>
-      signer && store.rollup.sign({ chainId, rollup: address }, certificate, signer),
+    signCertificate: async (key, certificate, signal) => {
+      const signer = signers.find((each) => each.address === key);
+      return signer && store.rollup.sign({ chainId, rollup: address }, certificate, signer, signal);
+    },
     rollupEvent: withError(rollupObserver({ log, metrics, clock, chainId })),
     sequencerEvent: withError(sequencerObserver({ log, metrics, clock })),
     endpointEvent: endpointObserver(chainOf(config, chainId), context),

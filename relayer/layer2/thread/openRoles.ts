@@ -33,7 +33,7 @@ export async function openRoles(
 ): Promise<OpenRoles> {
   const { roles, rollup: config, chain } = settings;
   const { chainId, address, directory, startBlock, pollMs, payout, freeze: freezes } = config;
-  const { reader, store, signer, txManager } = ports;
+  const { reader, store, signers, txManager } = ports;
   const rollup = { chainId, rollup: address };
   const crypto = await createLedgerCrypto();
   const snapshots = snapshotFilesOf(config);
@@ -57,7 +57,7 @@ export async function openRoles(
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
     ...(snapshots && { snapshots }),
-    ...(roles.certifier && signer && { certifier: { signer, ...(txManager && { txManager }) } }),
+    ...(roles.certifier && signers.length > 0 && { certifier: { signers, ...(txManager && { txManager }) } }),
     ...(roles.challenger && txManager && { challenger: { txManager, payout: payout ?? txManager.address, freezes } }),
   });
   let sequencer: ServedSequencer | undefined;

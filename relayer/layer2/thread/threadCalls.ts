@@ -32,8 +32,8 @@ export const READS = [
 export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "peers"> {
   readonly rollup: RollupConfig;
   readonly chain: ChainConfig;
-  /** Address of the signing key, or undefined if this process signs nothing. */
-  readonly signer: string | undefined;
+  /** The addresses of the signing keys. Empty if this process signs nothing. */
+  readonly signers: readonly string[];
   /** Address of the sending account; undefined if sending is off. */
   readonly sender: string | undefined;
   /** The key with which the sequencer responds to this process's probe. */
@@ -45,7 +45,7 @@ export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> 
   Layer2Store["rollup"] &
   Layer2Store["transactions"] &
   TxManagerCalls & {
-    readonly signCertificate: (certificate: Certificate) => Promise<unknown>;
+    readonly signCertificate: (signer: string, certificate: Certificate, signal: AbortSignal) => Promise<unknown>;
     readonly rollupEvent: (event: FollowerEvent, error?: PackedError) => void;
     readonly sequencerEvent: (event: SequencerEvent, error?: PackedError) => void;
     readonly endpointEvent: (event: EndpointEvent) => void;

@@ -20,7 +20,7 @@ type Link = Pick<ThreadLink<MainCalls>, "ask" | "tell">;
 export interface ThreadPorts {
   readonly reader: RollupDeps["reader"];
   readonly store: Layer2Store;
-  readonly signer: CertifierKey | undefined;
+  readonly signers: readonly CertifierKey[];
   readonly txManager: (TxManager & GasMarket) | undefined;
   readonly emitRollup: EmitRollup;
   readonly emitSequencer: EmitSequencer;
@@ -33,7 +33,7 @@ export interface ThreadPorts {
  * Creates ports that forward their calls to the main thread. Only transaction data and blobs, which can be large, are
  * fetched directly in the L2 thread.
  */
-export function threadPorts(link: Link, { chain, signer, sender }: Layer2Settings): ThreadPorts {
+export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settings): ThreadPorts {
   const { chainId, endpoints, requestTimeoutMs: timeoutMs } = chain;
   const pool = new EndpointPool({ chainId, endpoints, timeoutMs, observe: (got) => link.tell("endpointEvent", got) });
   const data = new BlockData(chainId, pool);
@@ -45,7 +45,10 @@ export function threadPorts(link: Link, { chain, signer, sender }: Layer2Setting
       fromBlobs: data.fromBlobs.bind(data),
     },
     store: { rollup: remote(link, ROLLUP_RECORDS), transactions: remote(link, ["find"]) },
-    signer: signer === undefined ? undefined : { address: signer, sign: (it) => link.ask("signCertificate", it) },
+    signers: signers.map((address) => ({
+      address,
+      sign: (it, signal) => link.ask("signCertificate", address, it, signal),
+    })),
     txManager: sender === undefined ? undefined : new RemoteTxManager(sender, link),
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
     emitSequencer: (event) => link.tell("sequencerEvent", ...apart(event)),

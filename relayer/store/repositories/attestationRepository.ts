@@ -9,6 +9,7 @@ import { headerRow, readHeader, type StoredHeader, verifiedHeaders } from "./blo
 import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 import { claim, claimHeader, contradictions, isSignedBy, lanesBetween, laneTarget } from "./signingGuard";
+import { signOnce } from "./signOnce";
 
 /** A verified lane header and its known signatures, keyed by checksummed signer address. */
 export interface AttestedHeader extends StoredHeader {
@@ -27,39 +28,46 @@ export class AttestationRepository {
 
   /**
    * Signs a lane header, or returns the stored signature if it was already signed. The signed positions (see
-   * `protocol/crosschain/equivocation.ts`) are recorded in the same database transaction, before the signature becomes
-   * visible.
+   * `protocol/crosschain/equivocation.ts`) are committed before the key is used, as `signOnce` explains.
    * @throws `SIGNING_CONFLICT` if this key has already signed different content for one of those positions.
    */
-  async sign(lane: LaneEnds, header: Header, signer: AttestationSigner): Promise<Attestation> {
-    const target = laneTarget(lane);
-    const attestation = await atomically(this.db, async (tx) => {
-      const id = await ensureLane(tx, lane);
-      const row = headerRow(lane, id, header, true);
-      const by = signer.address.toLowerCase();
-      await claimHeader(tx, lane, by, header);
+  async sign(lane: LaneEnds, header: Header, signer: AttestationSigner, signal?: AbortSignal): Promise<Attestation> {
+    const [target, id, by] = [laneTarget(lane), laneId(lane), signer.address.toLowerCase()];
+    const row = headerRow(lane, id, header, true);
+    const keepHeader = async (tx: Transaction<Schema>): Promise<void> => {
       await tx
         .insertInto("headers")
         .values(row)
         .onConflict((conflict) => conflict.columns(["lane", "digest"]).doUpdateSet({ verified: 1n }))
         .execute();
-      const stored = await tx
-        .selectFrom("attestations")
-        .select("signature")
-        .where("lane", "=", id)
-        .where("digest", "=", row.digest)
-        .where("signer", "=", by)
-        .executeTakeFirst();
-      if (stored !== undefined) return { header, target, signer: signer.address, signature: stored.signature };
-      const signature = signer.signHeader(header, target);
-      await tx
-        .insertInto("attestations")
-        .values(ownRow(id, row.digest, by, header.sourceBlock, signature))
-        .execute();
-      return { header, target, signer: signer.address, signature };
+    };
+    const signature = await signOnce(this.db, {
+      claim: async (tx) => {
+        await ensureLane(tx, lane);
+        await claimHeader(tx, lane, by, header);
+        await keepHeader(tx);
+      },
+      find: (tx) =>
+        tx
+          .selectFrom("attestations")
+          .select("signature")
+          .where("lane", "=", id)
+          .where("digest", "=", row.digest)
+          .where("signer", "=", by)
+          .executeTakeFirst(),
+      sign: () => signer.signHeader(header, target, signal),
+      keep: async (tx, made) => {
+        // The header may have been deleted while the signer was working.
+        await keepHeader(tx);
+        await tx
+          .insertInto("attestations")
+          .values(ownRow(id, row.digest, by, header.sourceBlock, made))
+          .onConflict((conflict) => conflict.doNothing())
+          .execute();
+      },
     });
     this.committed();
-    return attestation;
+    return { header, target, signer: signer.address, signature };
   }
 
   /**
@@ -102,26 +110,30 @@ export class AttestationRepository {
    * Signs a signer set rotation with the same protection as {@link sign}. Only one rotation can be signed per target
    * gateway and epoch.
    */
-  async signRotation(target: Target, rotation: Rotation, signer: AttestationSigner): Promise<RotationAttestation> {
-    const attestation = await atomically(this.db, async (tx) => {
-      const digest = rotationDigest(rotation, target);
-      const by = signer.address.toLowerCase();
-      await claim(tx, by, rotationPosition(rotation, target));
-      const stored = await tx
-        .selectFrom("rotations")
-        .select("signature")
-        .where("target_chain_id", "=", target.chainId)
-        .where("target_gateway", "=", target.gateway.toLowerCase())
-        .where("digest", "=", digest)
-        .where("signer", "=", by)
-        .executeTakeFirst();
-      const signature = stored?.signature ?? signer.signRotation(rotation, target);
-      const signed = { rotation, target, signer: signer.address, signature };
-      if (stored === undefined) await insertRotations(tx, [signed], true);
-      return signed;
+  async signRotation(
+    target: Target,
+    rotation: Rotation,
+    signer: AttestationSigner,
+    signal?: AbortSignal,
+  ): Promise<RotationAttestation> {
+    const by = signer.address.toLowerCase();
+    const unsigned = { rotation, target, signer: signer.address };
+    const signature = await signOnce(this.db, {
+      claim: (tx) => claim(tx, by, rotationPosition(rotation, target)),
+      find: (tx) =>
+        tx
+          .selectFrom("rotations")
+          .select("signature")
+          .where("target_chain_id", "=", target.chainId)
+          .where("target_gateway", "=", target.gateway.toLowerCase())
+          .where("digest", "=", rotationDigest(rotation, target))
+          .where("signer", "=", by)
+          .executeTakeFirst(),
+      sign: () => signer.signRotation(rotation, target, signal),
+      keep: (tx, made) => insertRotations(tx, [{ ...unsigned, signature: made }], true),
     });
     this.committed();
-    return attestation;
+    return { ...unsigned, signature };
   }
 
   /**

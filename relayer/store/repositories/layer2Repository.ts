@@ -5,6 +5,7 @@ import { RelayerError } from "../../../runtime/errors";
 import type { CertificateSigner, SignedCertificate } from "../../../runtime/ports";
 import { atomically } from "../atomically";
 import type { Schema } from "../schema";
+import { signOnce } from "./signOnce";
 
 /** A fraud proof that this operator is preparing. */
 export interface StoredProof {
@@ -106,26 +107,30 @@ export class Layer2Repository {
   }
 
   /**
-   * Signs a batch certificate, or returns the stored signature if it was already signed. The signed batch is recorded
-   * in the same database transaction, before the signature becomes visible. A key may sign only one batch per batch
-   * number, across all epochs.
+   * Signs a batch certificate, or returns the stored signature if it was already signed. The batch is recorded
+   * before the key is used, as `signOnce` explains. A key may sign only one batch per batch number, across all epochs.
    * @throws `SIGNING_CONFLICT` if this key has signed a different batch with the same number.
    */
-  async sign(rollup: RollupTarget, certificate: Certificate, signer: CertificateSigner): Promise<SignedCertificate> {
-    const signed = await atomically(this.db, async (tx) => {
-      await claim(tx, rollup, certificate, signer.address);
-      const known = await certificates(tx, rollup)
-        .where("batch_hash", "=", certificate.batchHash)
-        .where("epoch", "=", certificate.epoch)
-        .where("signer", "=", signer.address.toLowerCase())
-        .executeTakeFirst();
-      const signature = known?.signature ?? signer.signCertificate(certificate, rollup);
-      const made = { ...certificate, signer: signer.address, signature };
-      if (known === undefined) await insert(tx, rollup, [made], true);
-      return made;
+  async sign(
+    rollup: RollupTarget,
+    certificate: Certificate,
+    signer: CertificateSigner,
+    signal?: AbortSignal,
+  ): Promise<SignedCertificate> {
+    const unsigned = { ...certificate, signer: signer.address };
+    const signature = await signOnce(this.db, {
+      claim: (tx) => claim(tx, rollup, certificate, signer.address),
+      find: (tx) =>
+        certificates(tx, rollup)
+          .where("batch_hash", "=", certificate.batchHash)
+          .where("epoch", "=", certificate.epoch)
+          .where("signer", "=", signer.address.toLowerCase())
+          .executeTakeFirst(),
+      sign: () => signer.signCertificate(certificate, rollup, signal),
+      keep: (tx, made) => insert(tx, rollup, [{ ...unsigned, signature: made }], true),
     });
     this.committed();
-    return signed;
+    return { ...unsigned, signature };
   }
 
   /** Stores other validators' certificates, which the caller must have verified. */
@@ -133,7 +138,7 @@ export class Layer2Repository {
     if (found.length > 0) await atomically(this.db, (tx) => insert(tx, rollup, found, false));
   }
 
-  /** Highest batch that `signer` has certified; undefined if none. */
+  /** Highest batch that `signer` has certified or has been asked to certify; undefined if none. */
   async lastSigned(rollup: RollupTarget, signer: string): Promise<bigint | undefined> {
     const row = await this.db
       .selectFrom("rollup_signed")

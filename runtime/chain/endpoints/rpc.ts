@@ -46,15 +46,19 @@ export function redactUrl(url: string): string {
 }
 
 const REVERT_CODE = 3;
+/** Matches the errors with which nodes report that a call's gas limit is too low to start or to finish it. */
+const OUT_OF_GAS = /out ?of ?gas|intrinsic gas|floor data gas|gas floor|insufficient gas|requires at least \d+ gas/i;
 
 /** Revert data of an error, which nodes nest differently; undefined if it is not a revert. */
-function revertData(error: RpcError): string | undefined {
+function revertData(error: RpcError, [call]: readonly unknown[]): string | undefined {
   if (error.method !== "eth_call" && error.method !== "eth_estimateGas") return undefined;
   let data: unknown = error.data;
   if (typeof data === "object" && data !== null && "data" in data) data = data.data;
   const hex = typeof data === "string" && isHexBytes(data) ? data : undefined;
   if (error.code === REVERT_CODE || /revert/i.test(error.message)) return hex ?? "0x";
-  return undefined;
+  // Without a gas limit in the request, the limit is the endpoint's own, and another endpoint may have a higher one.
+  const hasGasLimit = typeof call === "object" && call !== null && "gas" in call;
+  return hasGasLimit && OUT_OF_GAS.test(error.message) ? "0x" : undefined;
 }
 
 /** Error types that are rethrown unchanged. Any other error means that the endpoint did not respond. */
@@ -97,7 +101,7 @@ export class RpcClient {
     try {
       return await within(this.timeoutMs, signal, async (limited) => {
         const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-        return this.result({ id, method }, response.status, await readResponseText(response, maxBytes));
+        return this.result({ id, method, params }, response.status, await readResponseText(response, maxBytes));
       });
     } catch (error) {
       if (signal.aborted) throw signal.reason;
@@ -107,7 +111,7 @@ export class RpcClient {
   }
 
   private result(
-    { id, method }: { readonly id: number; readonly method: string },
+    { id, method, params }: { readonly id: number; readonly method: string; readonly params: readonly unknown[] },
     status: number,
     text: string,
   ): unknown {
@@ -134,7 +138,7 @@ export class RpcClient {
       // The HTTP status identifies a rate limit more reliably than the provider's code.
       const kind = status === 429 ? status : Number(code ?? 0);
       const error = new RpcError(this.name, method, kind, this.redactor.first(String(message ?? "")), data);
-      const revert = revertData(error);
+      const revert = revertData(error, params);
       if (revert !== undefined) throw new ContractRevert(revert, error.message);
       throw error;
     }

@@ -75,6 +75,8 @@ const follow = (document: Document, change: Record<string, unknown>): void => {
 const sequence = (document: Document, sequencer: Record<string, unknown>): void =>
   follow(document, { roles: { sequencer: true }, rollup: { sequencer } });
 
+const remote = (rpc: unknown) => ({ rpc, address: addressOf("11") });
+
 const parsed = (document: Document, environment = {}): RelayerConfig =>
   parseConfig(stringify(document), "/etc/relayer", environment);
 
@@ -114,6 +116,11 @@ describe("relayer configuration", () => {
     ["signer", (document) => follow(document, { signer: undefined })],
     ["sender", (document) => follow(document, { sender: undefined })],
     ["send", (document) => follow(document, { send: false })],
+    ["signer.rpc", (document) => (document.signer = remote("http://signer.example.net"))],
+    ["signer.address", (document) => (document.signer = { rpc: "https://signer.net" })],
+    ["sender.rpc", (document) => (document.sender = remote({ 31337: "http://10.0.0.5:8550" }))],
+    ["sender.rpc.31338", (document) => (document.sender = remote({ 31337: "https://a.net", 31338: "http://a.net" }))],
+    ["nextSigner", (document) => (document.nextSigner = remote("https://signer.net"))],
     ["chains", (document) => Object.assign(document, { chains: "none" })],
     ["chains.0.endpoint", (document) => (document.chains[0]!.endpoint = "http://127.0.0.1")],
     ["chains.0.rpcUrls", (document) => (document.chains[0]!.rpcUrls = [])],

@@ -122,12 +122,21 @@ describe("runCassini over two model chains", () => {
   });
 
   it("raises the gas limit of a delivery until it succeeds on a chain with higher gas costs [CASSINI-8]", async () => {
-    there.requiredGas = 900_000n;
+    there.surplusGas = 900_000n;
     here.send();
     here.settle();
     await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 20 })));
     await untilRelayed();
     expect(there.executed).to.deep.equal([1n]);
+  });
+
+  it("finds a higher gas limit in simulation, without sending a delivery that runs out of gas [CASSINI-8]", async () => {
+    there.requiredGas = 900_000n;
+    here.send();
+    here.settle();
+    await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 20 })));
+    await untilRelayed();
+    expect([there.executed, there.outOfGas]).to.deep.equal([[1n], 0]);
   });
 
   it("allows for the target's minimum gas in the first attempt", async () => {
@@ -137,6 +146,7 @@ describe("runCassini over two model chains", () => {
     await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 3_600_000 })));
     await untilRelayed();
     expect(there.executed).to.deep.equal([1n]);
+    expect(operators.map((operator) => operator.count("delivery_failed"))).to.deep.equal([0, 0, 0, 0]);
   });
 
   it("relays results of failed messages back", async () => {

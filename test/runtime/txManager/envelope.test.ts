@@ -6,6 +6,7 @@ import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 
 const wallet = new Wallet(id("sender"));
+const { signal } = new AbortController();
 const upTo = (bits: bigint) => fc.bigInt({ min: 0n, max: 2n ** bits });
 const calls = fc.record({
   chainId: upTo(40n).map((number) => number + 1n),
@@ -31,7 +32,7 @@ describe("a sender's signed transaction", () => {
             ...(type === 3 && { blobVersionedHashes: [versionedHash(EMPTY_BLOB.commitment)] }),
           });
           const row = { ...call, key: "call", sender: wallet.address, blobs: [EMPTY_BLOB] };
-          expect(signAttempt(wallet, row, "call", { ...prices, legacy: type === 0 })).to.equal(expected);
+          expect(await signAttempt(wallet, row, "call", { ...prices, legacy: type === 0 }, signal)).to.equal(expected);
         }),
       ));
   }

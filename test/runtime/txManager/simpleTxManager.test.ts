@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { getAddress, id, keccak256, Wallet } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { RelayerError } from "../../../runtime/errors";
+import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import { SimpleTxManager, type TxManagerOptions } from "../../../runtime/txManager/simpleTxManager";
 import type { TxManagerEvent } from "../../../runtime/txManager/txManagerEvents";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
@@ -9,6 +10,7 @@ import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
+import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -94,6 +96,75 @@ describe("SimpleTxManager", () => {
     outcomes.push(await first.submit(request("a"), signal), await txManager().submit(request("a"), signal));
     expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(1);
     expect(await executed()).to.have.length(1);
+  });
+
+  describe("with a remote signer", () => {
+    let signer: RemoteSigner;
+    beforeEach(async () => (signer = await startRemoteSigner(wallet)));
+    afterEach(() => signer.stop());
+
+    const attemptsOf = async (key: string) => (await store.find(idOf(key)))?.attempts ?? [];
+
+    it("keeps the nonce through an outage, and sends once the signer is back [CHAIN-5]", async () => {
+      signer.isDown = true;
+      const outcome = txManager({ signer: signer.key }).submit(request("a"), signal);
+      // This is longer than it takes to give up a transaction that the pools reject.
+      await until(() => signer.requests > 3);
+      expect(await store.find(idOf("a"))).to.include({ status: "reserved", nonce: 0n });
+      signer.isDown = false;
+      expect((await outcome).succeeded).to.equal(true);
+      expect([await attemptsOf("a"), await executed()].map(({ length }) => length)).to.deep.equal([1, 1]);
+    });
+
+    it("discards a response that comes after its timeout, and signs the same call after a restart [CHAIN-5]", async () => {
+      const [release, stop] = [signer.hold(), new AbortController()];
+      const impatient = txManager({ signer: new RemoteKey({ ...signer.source, timeoutMs: 100 }) });
+      const first = impatient.submit(request("a"), stop.signal).catch(() => undefined);
+      await until(() => signer.requests > 0 && kinds().includes("rejected"));
+      stop.abort();
+      await first;
+      release();
+      const next = txManager({ signer: signer.key });
+      await next.recover(signal);
+      await next.submit(request("b"), signal);
+      expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
+    });
+
+    it("settles a mined transaction while a replacement and another call wait for the signer [CHAIN-5]", async () => {
+      await node.rpc("evm_setAutomine", [false]);
+      // The key answers the first request, and holds all later ones.
+      let release = (): void => undefined;
+      const observe = ({ kind }: TxManagerEvent): void => {
+        if (kind === "sent" && signer.requests === 1) release = signer.hold();
+      };
+      const one = txManager({ signer: signer.key, observe });
+      const first = one.submit(request("a"), signal);
+      await until(() => signer.requests === 2);
+      const second = one.submit(request("b"), signal);
+      await until(() => signer.requests === 3);
+      await node.rpc("evm_mine", []);
+      await node.rpc("evm_setAutomine", [true]);
+      expect((await first).succeeded).to.equal(true);
+      expect([signer.requests, await attemptsOf("b")]).to.deep.equal([3, []]);
+      release();
+      await second;
+      expect(await attemptsOf("a")).to.have.length(1);
+      expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
+    });
+
+    it("does not give up a call because its replacements could not be signed", async () => {
+      await node.rpc("evm_setAutomine", [false]);
+      const observe = ({ kind }: TxManagerEvent): void => void (signer.isDown ||= kind === "sent");
+      const outcome = txManager({ signer: signer.key, maxBumps: 1, observe }).submit(request("a"), signal);
+      outcome.catch(() => undefined);
+      await until(() => signer.requests > 3);
+      signer.isDown = false;
+      await until(async () => (await attemptsOf("a")).length > 1);
+      expect((await attemptsOf("a"))[1]).to.include({ kind: "call" });
+      await node.rpc("evm_mine", []);
+      await node.rpc("evm_setAutomine", [true]);
+      await outcome.catch(() => undefined);
+    });
   });
 
   it("reports a transaction that reverted on chain as one that did not succeed", async () => {

@@ -18,6 +18,7 @@ import { paying } from "../../../web/src/features/people/savings/scheduledTxs";
 import { moduleOf } from "../../../web/src/features/people/savings/savings";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../../support/scenes/savingsScene";
+import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -38,6 +39,9 @@ describe("The keeper", () => {
   const close = async (): Promise<void> => {
     for (const each of closables.splice(0)) await each.close();
   };
+  let signer: RemoteSigner;
+  before(async () => (signer = await startRemoteSigner(KEY)));
+  after(() => signer.stop());
   beforeEach(async () => {
     [scene, asked, meanwhile] = [await startSavingsScene(), [], undefined];
     await setBalance(KEY.address, ONE);
@@ -45,7 +49,7 @@ describe("The keeper", () => {
     const site = siteOf({
       chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
       ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
-      keeper: { sender: { privateKey: KEY.privateKey } },
+      keeper: { sender: signer.source },
     });
     const sqlite = join(temporaryFolder("keeper-"), "store.sqlite");
     config = { ...(site.keeper as KeeperConfig), indexer: scene.indexer.url, sqlite };

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Wallet, hexlify, randomBytes } from "ethers";
 import type { HttpError } from "../../../runtime/http/httpError";
+import type { Key } from "../../../runtime/signers/openKey";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
@@ -11,6 +12,7 @@ import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { startRemoteSigner } from "../../support/scenes/signerStub";
 
 const FUNDS = 10n ** 18n;
 const DAY_MS = 86_400_000;
@@ -21,11 +23,11 @@ describe("The sponsor's guests", () => {
   let now = 0;
 
   /** Returns the guests' duties of two processes with one database and one purse. */
-  async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint, changes = {}) {
+  async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint, changes = {}, key: Key = walletOf(0)) {
     const [clock, db] = [{ now: () => now, monotonic: () => now }, await openTables(openSqlite(":memory:"))];
     const budget = new Budget(db, { ...config, ...changes }, clock);
     const deps = { config: { ...config, ...changes }, db, budget, clock, sequencer: api } as unknown as SponsorDeps;
-    const signer = await walletSigner(walletOf(0), VENUE);
+    const signer = await walletSigner(key, VENUE);
     return [new Onboarding(deps, signer, chainId), new Onboarding(deps, signer, chainId), budget] as const;
   }
   const amountsOf = async ({ api }: Scene, owner: string) =>
@@ -59,6 +61,18 @@ describe("The sponsor's guests", () => {
       await other.open(bob, client());
       expect(await outcomeOf(one.fund(bob, own))).to.equal("TOKEN_USED");
       expect([await amountsOf(scene, ada), await amountsOf(scene, bob)]).to.deep.equal([[config.gift + 1n], [1n]]);
+    }));
+
+  it("are turned away at once while the remote signer fails, and keep their tokens", () =>
+    funded(async (scene) => {
+      const remote = await startRemoteSigner(walletOf(0));
+      const [[onboarding], own, ada] = [await twoProcesses(scene, 97n, {}, remote.key), client(), newPlayer()];
+      remote.isDown = true;
+      const queued = [own, client(), client()].map((each) => outcomeOf(onboarding.open(ada, each)));
+      expect([await Promise.all(queued), remote.requests]).to.deep.equal([["BUSY", "BUSY", "BUSY"], 1]);
+      [remote.isDown, now] = [false, now + 3_000];
+      await onboarding.open(ada, own).finally(remote.stop);
+      expect(await amountsOf(scene, ada)).to.deep.equal([1n]);
     }));
 
   it("get no second gift when their balance is below the wager again [SPONSOR-3]", () =>

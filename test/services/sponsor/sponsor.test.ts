@@ -28,6 +28,7 @@ import { idOf, params } from "../../support/contracts/assets";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { buyName } from "../../support/scenes/buyName";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
+import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { running } from "../../tasks/support";
 
@@ -47,6 +48,8 @@ describe("The sponsor", () => {
   let sponsor: { readonly url: string; stop(): Promise<void> };
   let games: NonNullable<Deployment["games"]>;
   let deployment: Deployment;
+  /** Holds the sponsor's key, with which it signs both transactions and layer 2 transfers. */
+  let signer: RemoteSigner;
   let clients = 0;
 
   async function start(changes = {}): Promise<void> {
@@ -119,17 +122,18 @@ describe("The sponsor", () => {
       const response = await fetch(layer2.url + url, sent);
       return reply.status(response.status).send(await response.text());
     });
+    signer = await startRemoteSigner(key);
     site = siteOf({
       ...{ chains: [hardhatChain(file, endpoint.url)], stake: 0.1, pollMs: 20, peers: {} },
       sequencer: await relay.listen({ host: "127.0.0.1", port: 0 }),
-      sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: { privateKey: key.privateKey } },
+      sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: signer.source },
     });
     await start();
   });
   afterEach(() => (isDown = false));
   after(async () => {
     await sponsor?.stop();
-    await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop()]);
+    await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop(), signer?.stop()]);
   });
 
   it("names its account while it is empty, then lists its games and fills its purse, once", async () => {

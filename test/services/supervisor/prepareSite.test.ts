@@ -18,6 +18,7 @@ import { statusFindings } from "../../../services/supervisor/siteFindings";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../support/localAccounts";
 import { startLayer2 } from "../../support/scenes/layer2";
+import { startRemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { running, type TasksFixture } from "../../tasks/support";
@@ -28,6 +29,7 @@ const { signal } = new AbortController();
 
 describe("The start of a site", () => {
   const sponsor = Wallet.createRandom();
+  const LOCAL_KEYS = [SEQUENCER, sponsor].map(({ privateKey }) => ({ privateKey }));
   let fixture: TasksFixture;
   let endpoint: InProcessEndpoint;
   /** The time that the endpoint shows; other tests move the chain's own clock. */
@@ -46,7 +48,11 @@ describe("The start of a site", () => {
   });
   afterEach(() => endpoint.stop());
 
-  async function site(deploymentFile = fixture.file, chain = {}): Promise<SiteConfig> {
+  async function site(
+    deploymentFile = fixture.file,
+    chain = {},
+    keys: readonly object[] = LOCAL_KEYS,
+  ): Promise<SiteConfig> {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
       chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
@@ -58,8 +64,9 @@ describe("The start of a site", () => {
       },
       nostr: await place(),
       identity: await place(),
-      sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
-      sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),
+      sequencer: await place({ sender: keys[0] }),
+      sponsor: await place({ sender: keys[1] }),
+      ...(keys[2] && { keeper: await place({ sender: keys[2] }) }),
     });
   }
 
@@ -94,6 +101,30 @@ describe("The start of a site", () => {
       ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
       ...{ isTestnet: true, stake: `${parseEther("0.001")}` },
     });
+  });
+
+  it("checks its remote signers, and pays the bond and registers the games with them", async () => {
+    const signers = await Promise.all([SEQUENCER, sponsor, Wallet.createRandom()].map(startRemoteSigner));
+    try {
+      const config = await site(
+        fixture.file,
+        {},
+        signers.map(({ source }) => source),
+      );
+      signers[2]!.isDown = true;
+      expect(await rejection(config)).to.match(/✗ keeper .*remote signer/);
+      const failed = (await statusFindings(config, signal)).filter(({ ok }) => !ok);
+      expect(failed.map(({ subject }) => subject))
+        .to.include("keeper")
+        .and.not.include("sponsor");
+      signers[2]!.isDown = false;
+      await prepareSite(config, true, () => undefined);
+      const { rollup } = fixture.deployment.rollup!;
+      expect((await rollup.posterOf(SEQUENCER)).bond).to.equal(await rollup.BOND());
+      expect((await siteFacts(config, signal)).games).to.have.keys(GAMES);
+    } finally {
+      await Promise.all(signers.map(({ stop }) => stop()));
+    }
   });
 
   it("asks for the sum of all four budgets for gas", async () => {

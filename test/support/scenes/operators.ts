@@ -18,7 +18,7 @@ export function walletOf(name: string): Wallet {
   return namedWallet(`cassini test ${name}`);
 }
 
-export const attestationSigner = (name: string): AttestationSigner => new KeySigner(walletOf(name).privateKey);
+export const attestationSigner = (name: string): KeySigner => new KeySigner(walletOf(name).privateKey);
 
 export function epochOf(epoch: bigint, names: readonly string[], validUntil = 2_000_000_000n): Rotation {
   return { epoch, validUntil, signers: sortSigners(names.map((name) => walletOf(name).address)) };
@@ -73,7 +73,9 @@ export class StorePeer implements AttestationPeer {
 /** One operator in this process: its store, its key, and a relayer that can be stopped and started. */
 export class Operator {
   readonly events: CassiniEvent[] = [];
-  readonly signer: AttestationSigner;
+  readonly signer: KeySigner;
+  /** The key that replaces `signer` in a key rotation. Set it before `start`. */
+  nextSigner: AttestationSigner | undefined;
   private readonly folder = temporaryFolder("cassini-");
   private opened: Store | undefined;
   private running: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
@@ -110,7 +112,7 @@ export class Operator {
       {
         ...deps,
         store,
-        signer: this.signer,
+        signers: this.nextSigner === undefined ? [this.signer] : [this.signer, this.nextSigner],
         clock: realClock,
         emit,
         options: {

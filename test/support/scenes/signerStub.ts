@@ -1,5 +1,7 @@
 import { methodNotFound } from "../../../devnet/bsc/rpcFailure";
-import type { TransactionLike, TypedDataDomain, TypedDataField, Wallet } from "ethers";
+import type { BaseWallet, TransactionLike, TypedDataDomain, TypedDataField } from "ethers";
+import type { RemoteKeySource } from "../../../runtime/config/keystore";
+import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import { listenForRpc, type Listening, type RpcCall } from "../endpoints/loopback";
 
 interface TypedData {
@@ -19,13 +21,15 @@ export interface SignerBehaviour {
   readonly change?: TransactionLike;
   /** Error that it answers with instead of signing anything. */
   readonly rejection?: string;
+  /** Handles each call in the signer's place, for example to delay or replace the result of `respond`. */
+  readonly intercept?: (call: RpcCall, respond: () => Promise<unknown>) => Promise<unknown>;
 }
 
 /** A signer without a chain, which sends nothing. */
 export async function startSignerStub(
-  wallet: Wallet,
+  wallet: BaseWallet,
   dialect: keyof typeof METHODS,
-  { change = {}, rejection }: SignerBehaviour = {},
+  { change = {}, rejection, intercept = (_, respond) => respond() }: SignerBehaviour = {},
 ): Promise<Listening> {
   const { list, sign, signTyped } = METHODS[dialect];
   const response = async ({ method, params }: RpcCall): Promise<unknown> => {
@@ -40,14 +44,56 @@ export async function startSignerStub(
     const numbers = Object.fromEntries(
       Object.entries(fields).map(([key, value]) => [key, key === "nonce" ? Number(value) : value]),
     );
-    const type = fields.maxFeePerGas === undefined ? 0 : 2;
+    const type = fields.maxFeePerGas === undefined ? 0 : fields.maxFeePerBlobGas === undefined ? 2 : 3;
     const raw = await wallet.signTransaction({ ...numbers, type, gasLimit: gas ?? "0x0", ...change });
     return dialect === "clef" ? { raw, tx: {} } : raw;
   };
-  return listenForRpc(response);
+  return listenForRpc((call) => intercept(call, () => response(call)));
 }
 
-function signTypedData(wallet: Wallet, { domain, types, message }: TypedData): Promise<string> {
+/** A remote signer that holds one key, and that a test can make slow or unavailable. */
+export interface RemoteSigner extends Listening {
+  /** The key's setting in a configuration file. */
+  readonly source: RemoteKeySource;
+  readonly key: RemoteKey;
+  /** The number of requests to sign that it has received. */
+  requests: number;
+  /** While this is set, every request fails. */
+  isDown: boolean;
+  /** Delays the responses to requests to sign until the returned function is called. */
+  hold(): () => void;
+}
+
+/** Starts a remote signer with Clef's methods. The key's timeout only ends a test that hangs. */
+export async function startRemoteSigner(wallet: BaseWallet): Promise<RemoteSigner> {
+  let held = Promise.resolve();
+  const listening = await startSignerStub(wallet, "clef", {
+    async intercept({ method }, respond) {
+      const isSigning = method.startsWith("account_sign");
+      if (signer.isDown) {
+        if (isSigning) signer.requests += 1;
+        throw new Error("the signer is down");
+      }
+      if (!isSigning) return respond();
+      const released = held;
+      signer.requests += 1;
+      await released;
+      return respond();
+    },
+  });
+  const source = { rpc: listening.url, address: wallet.address, timeoutMs: 60_000 };
+  const signer: RemoteSigner = {
+    ...{ ...listening, source, key: new RemoteKey(source), requests: 0, isDown: false },
+    hold() {
+      let release = (): void => undefined;
+      held = new Promise((resolve) => (release = resolve));
+      return release;
+    },
+  };
+  return signer;
+}
+
+function signTypedData(wallet: BaseWallet, { domain, types, message }: TypedData): Promise<string> {
   const { EIP712Domain: _, ...own } = types;
   return wallet.signTypedData(domain, own, message);
 }

@@ -1,7 +1,6 @@
 import { id } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Header } from "../../../protocol/crosschain/header";
-import type { AttestationSigner } from "../../../runtime/ports";
 import type { StoredMessage, StoredResult } from "../../../relayer/store/repositories/blockRepository";
 import { KeySigner } from "../../../runtime/config/keystore";
 
@@ -43,4 +42,4 @@ export function resultAt(index: bigint, first: bigint, last: bigint, failures = 
   };
 }
 
-export const testSigner = (name: string): AttestationSigner => new KeySigner(id(name));
+export const testSigner = (name: string): KeySigner => new KeySigner(id(name));

@@ -10,8 +10,14 @@ import { CertifierEpochs } from "../../../../relayer/layer2/certifier/certifierE
 import type { FollowerEvent } from "../../../../relayer/layer2/follower/followerEvents";
 import { RollupView } from "../../../../relayer/layer2/contract/rollupView";
 import { Store } from "../../../../relayer/store/store";
+import { codeOf } from "../../../support/failures";
 import { Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { ChallengerRig } from "../../../support/layer2/adversary";
+
+const OTHER_KEY: CertifierKey = {
+  address: Wallet.createRandom().address,
+  sign: () => expect.fail("this key is in no epoch"),
+};
 
 async function twoBatches() {
   const fixture = await deployRollup();
@@ -40,7 +46,9 @@ describe("certifiers of a rollup", () => {
     for (const [i, key] of signers.entries()) {
       const store = stores[i] as Store;
       const signer: CertifierKey = { address: key.address, sign: (made) => store.rollup.sign(target, made, key) };
-      await new Certifier(target, { node, epochs, view, signer, reader, store, clock, emit }).step(rig.signal);
+      // During a key rotation, the key in the current epoch can be either of the two.
+      const keys = i % 2 === 0 ? [signer, OTHER_KEY] : [OTHER_KEY, signer];
+      await new Certifier(target, { node, epochs, view, signers: keys, reader, store, clock, emit }).step(rig.signal);
     }
     const sending = new Certifier(target, {
       node,
@@ -78,6 +86,26 @@ describe("certifiers of a rollup", () => {
     expect(sending.pending).to.deep.equal([]);
     expect(events.filter(({ kind }) => kind === "certificate_signed")).to.have.length(2 * signers.length);
     await Promise.all(stores.map((store) => store.close()));
+  });
+
+  it("submit the other validators' quorum while their own remote signer is unavailable", async () => {
+    const { fixture, layer2 } = await loadFixture(twoBatches);
+    const rig = await ChallengerRig.start(fixture);
+    await rig.node.step(rig.signal);
+    const { node, reader, txManager, store } = rig;
+    const target = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
+    const [own, ...others] = fixture.wallets.map(({ privateKey }) => new KeySigner(privateKey));
+    const certificate = { batchHash: layer2.latest.hash, number: 2n, epoch: 1n };
+    for (const key of others) await store.rollup.sign(target, certificate, key);
+    const sign = () => Promise.reject(new RelayerError("SIGNER_UNAVAILABLE", "down", { retriable: true }));
+    const certifier = new Certifier(target, {
+      ...{ node, reader, txManager, store, clock: { monotonic: () => 0 }, emit: () => undefined, staggerMs: 0 },
+      epochs: new CertifierEpochs(await fixture.gateway.getAddress(), reader),
+      view: new RollupView(target.rollup, reader),
+      signers: [{ address: own!.address, sign }],
+    });
+    expect(await codeOf(certifier.step(rig.signal))).to.equal("SIGNER_UNAVAILABLE");
+    expect(await fixture.rollup.isCertified(layer2.latest.hash)).to.equal(true);
   });
 
   it("believe no forged certificate, and none of a stranger", async () => {

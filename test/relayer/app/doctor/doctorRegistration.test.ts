@@ -103,7 +103,7 @@ describe("relayer doctor about peers and disks", () => {
   async function peersOf(members: readonly string[]): Promise<Finding> {
     const config = configured({ peers: { static: [peer.url, `http://127.0.0.1:${await freePort()}`] } });
     const access = { currentEpoch: () => Promise.resolve({ signers: members }) } as unknown as ChainAccess;
-    return peersFinding(config, new Map([[31_337n, access]]), SIGNER, signal);
+    return peersFinding(config, new Map([[31_337n, access]]), [SIGNER], signal);
   }
 
   it("finds as many peers as make a quorum with this operator to be enough", async () => {

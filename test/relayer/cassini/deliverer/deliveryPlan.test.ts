@@ -213,4 +213,11 @@ describe("turnOf", () => {
   it("puts strangers last", () => {
     expect(turnOf("0x0102030405060708", { inSeq: 0n, ackSeq: 0n }, SET, RECIPIENT)).to.equal(SET.length);
   });
+
+  it("gives a validator with two keys the turn of the key that is in the set", () => {
+    const target = { inSeq: 3n, ackSeq: 0n };
+    expect(SET.map((key) => turnOf("0x0102030405060708", target, SET, [RECIPIENT, key]))).to.deep.equal(
+      SET.map((key) => turnOf("0x0102030405060708", target, SET, key)),
+    );
+  });
 });

@@ -16,9 +16,11 @@ import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import type { RemoteKey } from "../../../../runtime/signers/remoteKey";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, until, walletOf } from "../../../support/scenes/operators";
+import { startRemoteSigner } from "../../../support/scenes/signerStub";
 import { accessTo } from "../support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -130,8 +132,9 @@ describe("epochs that nobody carries by hand", function () {
   }
 
   /** Runs the relayer of one of the four operators with a key of this name. */
-  async function start(name: string, key: string, rotationStaggerMs: number): Promise<void> {
+  async function start(name: string, key: string, rotationStaggerMs: number, nextSigner?: RemoteKey): Promise<void> {
     const operator = new Operator(name, key);
+    operator.nextSigner = nextSigner;
     operators.set(name, operator);
     await operator.open();
     const sender = accountOf(SENDER + NAMES.indexOf(name));
@@ -224,7 +227,9 @@ describe("epochs that nobody carries by hand", function () {
 
   it("publishes a set that changed, once, and brings it to the other chain, once", async () => {
     // Only the first in line has its turn in time.
-    for (const name of NAMES) await start(name, name, 10 * TIMEOUT_MS);
+    const signer = await startRemoteSigner(walletOf("dave2"));
+    stops.push(signer.stop);
+    for (const name of NAMES) await start(name, name, 10 * TIMEOUT_MS, name === "dave" ? signer.key : undefined);
     await expectLanesWork();
     await setSigner("dave", "dave2");
     await Promise.all([pass(home, CHANGE), pass(remote, CHANGE)]);
@@ -237,6 +242,11 @@ describe("epochs that nobody carries by hand", function () {
     // The first epoch was published by the deployment.
     expect(await callsOf(home, registry, VALIDATOR_REGISTRY.getFunction("publishEpoch").selector)).to.equal(2);
     expect(await callsOf(remote, remote.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
+  });
+
+  it("switches to a remote key by itself, so that the lanes work without one of the others", async () => {
+    await lose("alice");
+    await expectLanesWork();
   });
 
   it("goes on under the new key, without one of the others", async () => {

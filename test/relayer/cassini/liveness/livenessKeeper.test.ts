@@ -60,10 +60,11 @@ describe("the relayer's part in liveness", () => {
     for (const signer of signers) await store.attestations.sign(LANE, header, attestationSigner(signer));
   }
 
-  async function keeperOf(name: string): Promise<LivenessKeeper> {
+  async function keeperOf(name: string, keys = [name]): Promise<LivenessKeeper> {
     const operator = operators.get(name) ?? new Operator(name);
     operators.set(name, operator);
     const { address } = walletOf(name);
+    const ownKeys = keys.map((key) => walletOf(key).address);
     const authority = { chainId: 31_337n, gateway: LANE.sourceGateway, liveness: LIVENESS_ADDRESS };
     return new LivenessKeeper(authority, [LANE], {
       reader: home,
@@ -72,13 +73,14 @@ describe("the relayer's part in liveness", () => {
       sets: new SignerSets(new Map([[31_337n, home]]), clock),
       clock,
       emit: (event) => events.push(event),
-      operator: address,
-      signer: address,
+      operator: ownKeys,
+      ownKeys,
       staggerMs: STAGGER,
     });
   }
 
-  const keepers = (names: readonly string[] = NAMES): Promise<LivenessKeeper[]> => Promise.all(names.map(keeperOf));
+  const keepers = (names: readonly string[] = NAMES): Promise<LivenessKeeper[]> =>
+    Promise.all(names.map((name) => keeperOf(name)));
 
   /** Runs one step of each keeper in order, now and after each operator's turn, and once more. */
   async function turns(all: readonly LivenessKeeper[]): Promise<void> {
@@ -228,6 +230,18 @@ describe("the relayer's part in liveness", () => {
       ]);
       expect(((home.sent[0]?.args[2] as string).length - 2) / 128).to.equal(2);
     });
+
+    for (const keys of [
+      ["dave", "dave's next key"],
+      ["dave's old key", "dave"],
+    ]) {
+      it(`adds the signature of the key that is in the check's epoch: ${keys.join(", ")}`, async () => {
+        checked(headerOf(990n), ["alice", "bob", "carol"]);
+        await know("dave", headerOf(990n), NAMES);
+        await turns([await keeperOf("dave", keys)]);
+        expect(home.sent.map(({ name, args }) => [name, args[1]])).to.deep.equal([["addSignatures", bitsOf(["dave"])]]);
+      });
+    }
 
     it("leaves it where another added it before its turn", async () => {
       checked(headerOf(990n), ["alice", "bob"]);

@@ -81,6 +81,10 @@ export class FakeChain implements ChainReader, EpochReader {
   minGas = 0n;
   /** Transactions with a lower gas limit run out of gas. */
   requiredGas = 0n;
+  /** Gas that a transaction needs on top of `requiredGas`, but a simulation does not. */
+  surplusGas = 0n;
+  /** The number of transactions that ran out of gas. */
+  outOfGas = 0;
   /** Gateway that the lane leads to, if it is not the one at its other end. */
   leadsTo: string | undefined;
   /** Replaces the logs that the endpoints of an attempt answer. */
@@ -228,10 +232,11 @@ export class FakeChain implements ChainReader, EpochReader {
     return this.call(to, data);
   }
 
-  async call(_to: string, data: string): Promise<string> {
+  async call(_to: string, data: string, _signal?: AbortSignal, gasLimit?: bigint): Promise<string> {
     const call = GATEWAY.parseTransaction({ data });
     if (call === null) throw new Error("unknown call");
     if (call.name === "deliver") {
+      if (gasLimit !== undefined && gasLimit < this.requiredGas) throw new ContractRevert("0x", "out of gas");
       await this.estimateGas({ data });
       return "0x";
     }
@@ -263,7 +268,10 @@ export class FakeChain implements ChainReader, EpochReader {
         const before = this.snapshot();
         let succeeded = true;
         try {
-          if (gasLimit < this.requiredGas) throw new Error("out of gas");
+          if (gasLimit < this.requiredGas + this.surplusGas) {
+            this.outOfGas += 1;
+            throw new Error("out of gas");
+          }
           this.execute(data);
         } catch {
           before();

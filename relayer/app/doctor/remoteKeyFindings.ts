@@ -1,0 +1,60 @@
+import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
+import type { RemoteKeySource } from "../../../runtime/config/keystore";
+import type { UnsignedTransaction } from "../../../runtime/ports";
+import { RemoteKey } from "../../../runtime/signers/remoteKey";
+import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
+import { find, type Finding } from "./finding";
+
+const REMEDY =
+  "Start the remote signer, and check its keys, rules and chain ID. " +
+  "See docs/guides/operate/remote-signers.md#troubleshooting.";
+
+/** Typed data that no contract accepts, so its signature commits the key to nothing. */
+const TEST_DOMAIN = { name: "COS GameNet", version: "1" };
+const TEST_TYPES = { SignerCheck: [{ name: "signer", type: "address" }] };
+
+/** Checks that a remote signer responds and lists the configured key. It signs nothing. */
+export function listedFinding(name: string, source: RemoteKeySource, signal: AbortSignal): Promise<Finding> {
+  return find(name, "is listed by its remote signer", REMEDY, async () => {
+    const key = new RemoteKey(source);
+    await key.requireListed(signal);
+    return `${key.address} at ${key.location}`;
+  });
+}
+
+/** Checks that a remote signer signs typed data with the configured key. */
+export function typedDataFinding(name: string, source: RemoteKeySource, signal: AbortSignal): Promise<Finding> {
+  return find(name, "signs typed data remotely", REMEDY, async () => {
+    const key = new RemoteKey(source);
+    await key.requireListed(signal);
+    await key.signTypedData(TEST_DOMAIN, TEST_TYPES, { signer: key.address }, signal);
+    return `${key.address} at ${key.location}`;
+  });
+}
+
+/**
+ * Checks that a remote signer signs transactions for each chain with the configured key. The test transactions have a
+ * gas limit of zero, so they can never be mined.
+ * @param needs.hasBlobs Whether the key must also sign blob transactions, which older signers do not support.
+ */
+export function transactionFinding(
+  name: string,
+  source: RemoteKeySource,
+  needs: { readonly chainIds: readonly bigint[]; readonly hasBlobs: boolean },
+  signal: AbortSignal,
+): Promise<Finding> {
+  return find(name, "signs transactions remotely", REMEDY, async () => {
+    const key = new RemoteKey(source);
+    await key.requireListed(signal);
+    for (const chainId of needs.chainIds) {
+      const test: UnsignedTransaction = {
+        ...{ type: 2, chainId, nonce: 0n, gasLimit: 0n, to: key.address, value: 0n, data: "0x" },
+        ...{ maxFeePerGas: 1n, maxPriorityFeePerGas: 1n, maxFeePerBlobGas: 1n },
+        blobVersionedHashes: [versionedHash(EMPTY_BLOB.commitment)],
+      };
+      await key.requestTransaction(test, signal);
+      if (needs.hasBlobs) await key.requestTransaction({ ...test, type: 3 }, signal);
+    }
+    return `${key.address} at ${key.location}`;
+  });
+}

@@ -1,0 +1,35 @@
+import { Signature } from "ethers";
+import type { KeyOptions } from "../../runtime/config/keystore";
+import { configError } from "../../runtime/config/settings";
+import { openKey } from "../../runtime/signers/openKey";
+import type { RelayerConfig } from "../config/config";
+
+const CLAIM_TYPES = {
+  SignerClaim: [
+    { name: "operator", type: "address" },
+    { name: "signer", type: "address" },
+  ],
+};
+
+/**
+ * Signs the consent that the validator registry requires before it registers a signing key. The key is `nextSigner` if
+ * that is configured, and otherwise `signer`.
+ * @param operator The address of the validator's owner account.
+ * @returns The key's address, and its 64-byte signature (EIP-2098) of `signerClaimDigest(operator, signer)`.
+ * @throws `CONFIG_INVALID` if the configuration has no signing key or no home chain.
+ */
+export async function signConsent(
+  config: RelayerConfig,
+  operator: string,
+  options: KeyOptions,
+): Promise<{ readonly signer: string; readonly consent: string }> {
+  const source = config.nextSigner ?? config.signer;
+  const home = config.chains.find(({ registry }) => registry !== undefined);
+  if (source === undefined) throw configError(["signer: Configure the signing key that you want to register."]);
+  if (home?.registry === undefined)
+    throw configError(["chains: Add the home chain, which has the validator registry."]);
+  const key = await openKey(source, options);
+  const domain = { name: "ValidatorRegistry", version: "1", chainId: home.chainId, verifyingContract: home.registry };
+  const signature = await key.signTypedData(domain, CLAIM_TYPES, { operator, signer: key.address });
+  return { signer: key.address, consent: Signature.from(signature).compactSerialized };
+}

@@ -1,0 +1,90 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { stringify } from "yaml";
+import type { Deployment } from "../../../deploy/deployment";
+import { ChainAccess } from "../../../relayer/app/chainAccess";
+import { keyFindings } from "../../../relayer/app/doctor/keyFindings";
+import { signConsent } from "../../../relayer/app/keyConsent";
+import { readKeyRotation } from "../../../relayer/app/keyRotation";
+import { parseConfig } from "../../../relayer/app/loadConfig";
+import { openContext } from "../../../relayer/app/openContext";
+import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import type { RelayerConfig } from "../../../relayer/config/config";
+import { Store } from "../../../relayer/store/store";
+import type { Closable } from "../../../runtime/lifecycle";
+import { createLog } from "../../../runtime/log/log";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { codeOf } from "../../support/failures";
+import { namedWallet } from "../../support/namedWallet";
+import { attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
+import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const { signal } = new AbortController();
+const OPTIONS = { prompt: undefined, warn: () => undefined };
+
+describe("A rotation to a remote signing key", () => {
+  const [old, next] = [attesters()[0]!, namedWallet("the next signing key")];
+  const keys = { signer: old.address, nextSigner: next.address };
+  let [endpoint, store, signer] = [] as unknown as [InProcessEndpoint, Store, RemoteSigner];
+  let [deployment, config] = [] as unknown as [Deployment, RelayerConfig];
+
+  beforeEach(async () => {
+    deployment = await loadFixture(deployRunningHome);
+    [endpoint, signer] = [await startInProcessEndpoint(), await startRemoteSigner(next)];
+    store = await Store.open({ sqlite: ":memory:" });
+    const folder = temporaryFolder("key-rotation-");
+    writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.deploymentFile));
+    const file = {
+      ...{ operator: "one", roles: { attestor: true }, api: { port: 0 } },
+      chains: [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }],
+      ...{ signer: { privateKey: old.privateKey }, nextSigner: signer.source },
+    };
+    config = parseConfig(stringify(file), folder);
+  });
+  afterEach(() => Promise.all([store.close(), endpoint.stop(), signer.stop()]));
+
+  const stageWith = async (held: Parameters<typeof readKeyRotation>[1] = keys) =>
+    (await readKeyRotation([new ChainAccess(config.chains[0]!)], held, signal))?.stage;
+  const status = () => describeStatus(config, store, { ...keys, sender: undefined }, signal);
+  const failedChecks = async () =>
+    (await keyFindings(config, OPTIONS, signal)).filter(({ ok }) => !ok).map(({ subject }) => subject);
+
+  it("keeps the old key until no gateway accepts an epoch that contains it", async () => {
+    const owner = (await parts()).operators[0]!;
+    const registry = deployment.validatorRegistry!.connect(owner);
+    expect([await stageWith(), await stageWith({ signer: old.address })]).to.deep.equal(["unregistered", undefined]);
+
+    const { signer: address, consent } = await signConsent(config, await owner.getAddress(), OPTIONS);
+    await registry.setSigner(address, consent);
+    expect([await stageWith(), await stageWith({ signer: old.address })]).to.deep.equal(["switching", "misconfigured"]);
+
+    await time.increaseTo(Math.max(Number(await registry.publishableFrom()), (await time.latest()) + 1));
+    await registry.publishEpoch();
+    expect([await stageWith(), await failedChecks()]).to.deep.equal(["switching", []]);
+
+    await time.increaseTo((await deployment.gateway.epochValidUntil(1n)) + 1n);
+    expect([await stageWith(), await stageWith({ signer: next.address })]).to.deep.equal(["complete", undefined]);
+    const lines = await status();
+    expect(lines).to.include(`  ${next.address} (this operator)`);
+    expect(lines.filter((line) => line.includes(old.address)).join())
+      .to.contain("can be removed")
+      .and.not.contain("!");
+  });
+
+  it("shows an unavailable signer in status and doctor, and starts without it", async () => {
+    signer.isDown = true;
+    expect((await status()).filter((line) => line.startsWith("! nextSigner:"))).to.have.length(1);
+    expect(await failedChecks()).to.deep.equal(["nextSigner"]);
+
+    const log = createLog({ operator: "one", level: "silent" }, process.stdout);
+    const closables: Closable[] = [];
+    const { signers } = await openContext(config, log, undefined, closables);
+    for (const { close } of closables) await close();
+    expect(signers.map(({ address }) => address)).to.deep.equal([old.address, next.address]);
+    const twice = { ...config, nextSigner: config.signer };
+    expect(await codeOf(openContext(twice, log, undefined, []))).to.equal("CONFIG_INVALID");
+  });
+});

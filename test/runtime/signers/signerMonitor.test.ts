@@ -1,0 +1,68 @@
+import { expect } from "chai";
+import { createLog } from "../../../runtime/log/log";
+import { SignerMetrics } from "../../../runtime/metrics/signerMetrics";
+import type { RemoteKey } from "../../../runtime/signers/remoteKey";
+import { SignerMonitor } from "../../../runtime/signers/signerMonitor";
+import { HandClock } from "../../relayer/cassini/support/fakeHome";
+import { codeOf } from "../../support/failures";
+import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
+import { HEADER, TARGET, WALLET } from "./signerSamples";
+
+const { signal } = new AbortController();
+
+describe("The monitor of remote signers", () => {
+  let [signer, key, monitor] = [] as unknown as [RemoteSigner, RemoteKey, SignerMonitor];
+  let [metrics, clock, lines] = [] as unknown as [SignerMetrics, HandClock, string[]];
+
+  beforeEach(async () => {
+    [signer, metrics, clock, lines] = [await startRemoteSigner(WALLET), new SignerMetrics(), new HandClock(), []];
+    const log = createLog({ operator: "test", level: "info" }, { write: (line) => void lines.push(line) });
+    monitor = new SignerMonitor({ log, metrics, clock });
+    key = (await monitor.open("signer", signer.source, { prompt: undefined, warn: () => undefined })) as RemoteKey;
+  });
+  afterEach(() => signer.stop());
+
+  /** Returns the value of the metric, after checking that the readiness check agrees with it. */
+  async function up(): Promise<number | undefined> {
+    const value = (await metrics.up.get()).values.find(({ labels }) => labels.key === "signer")?.value;
+    expect(
+      await monitor.check().then(
+        () => 1,
+        () => 0,
+      ),
+    ).to.equal(value);
+    return value;
+  }
+  const sign = async () => codeOf(Promise.resolve(key.signHeader(HEADER, TARGET)));
+
+  it("reports an outage of an idle signer and its end, and logs each once", async () => {
+    for (const isDown of [false, true, true, false]) {
+      signer.isDown = isDown;
+      await monitor.probe(signal);
+      expect(await up()).to.equal(isDown ? 0 : 1);
+    }
+    expect(lines.map((line) => (JSON.parse(line) as { level: string }).level)).to.deep.equal(["error", "info"]);
+  });
+
+  it("reports a signer that lists its key but does not sign, until it signs or the work is no longer needed", async () => {
+    for (const recover of [sign, async () => void (clock.time += 120_000)]) {
+      signer.isDown = true;
+      expect(await sign()).to.equal("SIGNER_UNAVAILABLE");
+      signer.isDown = false;
+      await monitor.probe(signal);
+      expect(await up()).to.equal(0);
+      await recover();
+      await monitor.probe(signal);
+      expect(await up()).to.equal(1);
+    }
+  });
+
+  it("measures the time of signatures only", async () => {
+    const signing = sign();
+    clock.time += 2_000;
+    await signing;
+    await monitor.probe(signal);
+    const totals = (await metrics.latency.get()).values.filter(({ metricName }) => !metricName?.endsWith("bucket"));
+    expect(totals.map(({ value }) => value)).to.deep.equal([2, 1]);
+  });
+});
