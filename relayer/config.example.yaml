@@ -190,7 +190,7 @@ signer:
   keystore: keys/signer.json
   passwordFile: keys/signer.password
 
-# Any key can be held by a remote signer such as Web3Signer or Clef instead. See docs/guides/operate/remote-signers.md.
+# Any key can be held by a remote signer instead. See docs/guides/operate/remote-signers.md.
 # Write it as { rpc: https://signer.example, address: "0x…", timeoutMs: 10000 }, where the timeout is optional.
 # A signer signs transactions for one chain, so `sender` takes one URL per chain ID, as in { 56: <URL>, 204: <URL> }.
 

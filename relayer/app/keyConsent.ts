@@ -2,6 +2,7 @@ import { Signature } from "ethers";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { openKey } from "../../runtime/signers/openKey";
+import { RemoteKey } from "../../runtime/signers/remoteKey";
 import type { RelayerConfig } from "../config/config";
 
 const CLAIM_TYPES = {
@@ -16,7 +17,8 @@ const CLAIM_TYPES = {
  * that is configured, and otherwise `signer`.
  * @param operator The address of the validator's owner account.
  * @returns The key's address, and its 64-byte signature (EIP-2098) of `signerClaimDigest(operator, signer)`.
- * @throws `CONFIG_INVALID` if the configuration has no signing key or no home chain.
+ * @throws `CONFIG_INVALID` if the configuration has no signing key or no home chain, and the errors of
+ * `RemoteKey`.
  */
 export async function signConsent(
   config: RelayerConfig,
@@ -29,6 +31,8 @@ export async function signConsent(
   if (home?.registry === undefined)
     throw configError(["chains: Add the home chain, which has the validator registry."]);
   const key = await openKey(source, options);
+  // A registration cannot be undone, so make sure first that the signer can do the key's work.
+  if (key instanceof RemoteKey) await key.requireTypedData("validator", new AbortController().signal);
   const domain = { name: "ValidatorRegistry", version: "1", chainId: home.chainId, verifyingContract: home.registry };
   const signature = await key.signTypedData(domain, CLAIM_TYPES, { operator, signer: key.address });
   return { signer: key.address, consent: Signature.from(signature).compactSerialized };

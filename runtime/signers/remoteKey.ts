@@ -25,6 +25,9 @@ export const LISTING = "account list";
  */
 export type ObserveRequest = (operation: string) => (error?: RelayerError) => void;
 
+/** What a key signs typed data for: a validator's statements, or the transfers of a layer 2 account. */
+export type TypedDataUse = "validator" | "layer2";
+
 const NEVER = new AbortController().signal;
 
 /**
@@ -68,6 +71,15 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
       }),
     );
     await Promise.all(checks);
+  }
+
+  /**
+   * Checks that the signer can sign the typed data of a use, by requesting a signature that no contract accepts. A
+   * validator's test contains a list of addresses as a rotation does, because Clef cannot sign one.
+   */
+  async requireTypedData(use: TypedDataUse, signal: AbortSignal): Promise<void> {
+    const [type, keys] = use === "validator" ? ["address[]", [this.address]] : ["address", this.address];
+    await this.sign({ name: "COS GameNet", version: "1" }, { SignerCheck: [{ name: "keys", type }] }, { keys }, signal);
   }
 
   signHeader: AttestationSigner["signHeader"] = (header, target, signal) =>

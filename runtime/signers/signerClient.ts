@@ -18,10 +18,14 @@ const NO_METHOD_PATTERN =
  */
 const NO_ACCOUNT_PATTERN = /unknown account/i;
 
-/** Advice for rejections that are caused by Clef's command line. */
+/** Advice for rejections that Clef's command line or limitations cause. */
 const ADVICE = [
   { said: /ABI signature|not valid ABI/i, advice: "Start Clef with --advanced." },
   { said: /chainid .* does not match/i, advice: "Start Clef with --chainid set to this network's chain ID." },
+  {
+    said: /unhandled type address\[\]/,
+    advice: "Clef cannot sign a list of addresses, so it cannot hold a validator's signing key. Use Web3Signer.",
+  },
 ];
 
 /** Returns a signer's error message, followed by advice if the cause is known. */

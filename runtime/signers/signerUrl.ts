@@ -1,4 +1,4 @@
-import { isValid, process as parseIp } from "ipaddr.js";
+import { isValid, parse } from "ipaddr.js";
 
 /** The ranges of `ipaddr.js` that are not routed on the internet. Some VPNs use the carrier-grade NAT range. */
 const PRIVATE_RANGES = new Set(["loopback", "private", "uniqueLocal", "linkLocal", "carrierGradeNat"]);
@@ -15,7 +15,7 @@ export function signerUrlProblem(url: string): string | undefined {
   if (protocol === "https:") return undefined;
   if (protocol !== "http:") return "Expected the signer's http:// or https:// URL";
   const host = hostname.replace(/^\[|\]$/g, "");
-  if (isValid(host) ? PRIVATE_RANGES.has(parseIp(host).range()) : PRIVATE_NAME.test(host)) return undefined;
+  if (isValid(host) ? PRIVATE_RANGES.has(parse(host).range()) : PRIVATE_NAME.test(host)) return undefined;
   return (
     `Plain HTTP is not allowed for a signer at ${hostname}, because that is not a private host. Use https://, or ` +
     "the signer's private IP address"

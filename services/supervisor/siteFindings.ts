@@ -92,7 +92,8 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
 /** Checks the uses of remote keys that a relayer does not have: the sponsor's layer 2 transfers, and the keeper. */
 function remoteKeyFindings({ sponsor, keeper }: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const { sender } = sponsor.relayer;
-  const findings = sender !== undefined && "rpc" in sender ? [typedDataFinding("sponsor", sender, signal)] : [];
+  const findings =
+    sender !== undefined && "rpc" in sender ? [typedDataFinding("sponsor", sender, "layer2", signal)] : [];
   if (keeper !== undefined && "rpc" in keeper.sender) {
     const needs = { chainIds: [keeper.chain.chainId], hasBlobs: false };
     findings.push(transactionFinding("keeper", keeper.sender, needs, signal));

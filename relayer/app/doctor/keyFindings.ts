@@ -85,7 +85,7 @@ async function signerFindings(
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
   const usable = (name: string, source: KeySource): Promise<Finding> =>
-    "rpc" in source ? typedDataFinding(name, source, signal) : openFinding(name, source, keys);
+    "rpc" in source ? typedDataFinding(name, source, "validator", signal) : openFinding(name, source, keys);
   const findings = [await usable("signer", signer), ...(nextSigner ? [await usable("nextSigner", nextSigner)] : [])];
   const [current, next] = [await knownAddress(signer), nextSigner && (await knownAddress(nextSigner))];
   if (current === undefined) return findings;

@@ -1,17 +1,13 @@
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import type { RemoteKeySource } from "../../../runtime/config/keystore";
 import type { UnsignedTransaction } from "../../../runtime/ports";
-import { RemoteKey } from "../../../runtime/signers/remoteKey";
+import { RemoteKey, type TypedDataUse } from "../../../runtime/signers/remoteKey";
 import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { find, type Finding } from "./finding";
 
 const REMEDY =
   "Start the remote signer, and check its keys, rules and chain ID. " +
   "See docs/guides/operate/remote-signers.md#troubleshooting.";
-
-/** Typed data that no contract accepts, so its signature commits the key to nothing. */
-const TEST_DOMAIN = { name: "COS GameNet", version: "1" };
-const TEST_TYPES = { SignerCheck: [{ name: "signer", type: "address" }] };
 
 /** Checks that a remote signer responds and lists the configured key. It signs nothing. */
 export function listedFinding(name: string, source: RemoteKeySource, signal: AbortSignal): Promise<Finding> {
@@ -22,12 +18,17 @@ export function listedFinding(name: string, source: RemoteKeySource, signal: Abo
   });
 }
 
-/** Checks that a remote signer signs typed data with the configured key. */
-export function typedDataFinding(name: string, source: RemoteKeySource, signal: AbortSignal): Promise<Finding> {
+/** Checks that a remote signer signs the typed data of a validator's signing key, or of a layer 2 account. */
+export function typedDataFinding(
+  name: string,
+  source: RemoteKeySource,
+  use: TypedDataUse,
+  signal: AbortSignal,
+): Promise<Finding> {
   return find(name, "signs typed data remotely", REMEDY, async () => {
     const key = new RemoteKey(source);
     await key.requireListed(signal);
-    await key.signTypedData(TEST_DOMAIN, TEST_TYPES, { signer: key.address }, signal);
+    await key.requireTypedData(use, signal);
     return `${key.address} at ${key.location}`;
   });
 }

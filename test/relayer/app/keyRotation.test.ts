@@ -19,7 +19,7 @@ import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/en
 import { codeOf } from "../../support/failures";
 import { namedWallet } from "../../support/namedWallet";
 import { attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
-import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
+import { startRemoteSigner, startSignerStub, type RemoteSigner } from "../../support/scenes/signerStub";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const { signal } = new AbortController();
@@ -72,6 +72,14 @@ describe("A rotation to a remote signing key", () => {
     expect(lines.filter((line) => line.includes(old.address)).join())
       .to.contain("can be removed")
       .and.not.contain("!");
+  });
+
+  it("does not consent with a signer that cannot sign rotations, and doctor reports that signer", async () => {
+    const clef = await startSignerStub(next, "clef");
+    config = { ...config, nextSigner: { ...signer.source, rpc: clef.url } };
+    const outcomes = [await codeOf(signConsent(config, old.address, OPTIONS)), await failedChecks()];
+    await clef.stop();
+    expect(outcomes).to.deep.equal(["SIGNER_UNAVAILABLE", ["nextSigner"]]);
   });
 
   it("shows an unavailable signer in status and doctor, and starts without it", async () => {

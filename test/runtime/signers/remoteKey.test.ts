@@ -9,7 +9,7 @@ import { signerUrlProblem } from "../../../runtime/signers/signerUrl";
 import { listen, listenForRpc, type Listening, type RpcCall } from "../../support/endpoints/loopback";
 import { codeOf } from "../../support/failures";
 import { startSignerStub, type SignerBehaviour } from "../../support/scenes/signerStub";
-import { HEADER, TARGET, WALLET, signSamples, transactionOf } from "./signerSamples";
+import { HEADER, ROTATION, TARGET, WALLET, signSamples, transactionOf } from "./signerSamples";
 
 const { signal } = new AbortController();
 const OTHER = new Wallet(id("another key"));
@@ -29,41 +29,40 @@ describe("A remote key", () => {
   const messageOf = (work: unknown) => Promise.resolve(work).then(String, ({ message }: Error) => message);
   const signHeader = async (key: RemoteKey) => key.signHeader(HEADER, TARGET, signal);
 
-  for (const dialect of ["clef", "web3signer"] as const) {
-    it(`signs every statement and transaction as a local key does, with the methods of ${dialect}`, async () => {
-      const key = keyAt(await urlOf(startSignerStub(WALLET, dialect)));
-      await key.requireListed(signal);
-      expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
-    });
-  }
-
-  describe("with the recorded responses of Clef", () => {
-    const { exchanges } = JSON.parse(readFileSync(join(__dirname, "clefResponses.json"), "utf8")) as {
+  /** Returns a key whose signer responds only to the exact requests in a file of recorded responses. */
+  async function replaying(file: string): Promise<RemoteKey> {
+    const { exchanges } = JSON.parse(readFileSync(join(__dirname, file), "utf8")) as {
       readonly exchanges: readonly (RpcCall & { readonly result?: unknown; readonly error?: object })[];
     };
-    /** Responds only to the exact requests that Clef received. */
     const replay = async ({ method, params }: RpcCall): Promise<unknown> => {
       const found = exchanges.find((each) => each.method === method && isDeepStrictEqual(each.params, params));
-      return found?.result ?? Promise.reject(found?.error ?? new Error("Clef was not asked this"));
+      return found?.result ?? Promise.reject(found?.error ?? new Error("this request was not recorded"));
     };
+    return keyAt(await urlOf(listenForRpc(replay)));
+  }
 
-    it("signs every statement and transaction as a local key does", async () => {
-      const key = keyAt(await urlOf(listenForRpc(replay)));
-      await key.requireListed(signal);
-      expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
-    });
+  it("signs every statement and transaction as a local key does, with the encoders that Web3Signer uses", async () => {
+    const key = await replaying("web3jResponses.json");
+    expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
+    await key.requireTypedData("validator", signal);
+  });
 
-    it("explains a wrong chain ID, and reports a request that the rules deny", async () => {
-      const key = keyAt(await urlOf(listenForRpc(replay)));
-      const foreign = { ...transactionOf(2), chainId: 56n };
-      expect(await messageOf(key.requestTransaction(foreign, signal))).to.contain("--chainid");
-      const order = key.signTypedData(
-        { name: "Market" },
-        { Order: [{ name: "price", type: "uint256" }] },
-        { price: 1 },
-      );
-      expect(await messageOf(order)).to.contain("request denied");
-    });
+  it("signs everything but rotations as a local key does, with Clef", async () => {
+    const [key, options] = [await replaying("clefResponses.json"), { hasRotation: false }];
+    await key.requireListed(signal);
+    expect(await signSamples(key, options)).to.deep.equal(await signSamples(WALLET, options));
+    await key.requireTypedData("layer2", signal);
+  });
+
+  it("explains why Clef rejects a rotation, a validator's test, another chain or what its rules deny", async () => {
+    const key = await replaying("clefResponses.json");
+    expect(await messageOf(key.signRotation(ROTATION, TARGET))).to.contain("Use Web3Signer");
+    expect(await messageOf(key.requireTypedData("validator", signal))).to.contain("Use Web3Signer");
+    expect(await messageOf(key.requestTransaction({ ...transactionOf(2), chainId: 56n }, signal))).to.contain(
+      "--chainid",
+    );
+    const order = key.signTypedData({ name: "Market" }, { Order: [{ name: "price", type: "uint256" }] }, { price: 1 });
+    expect(await messageOf(order)).to.contain("request denied");
   });
 
   const changes: readonly (readonly [type: 0 | 2 | 3, field: string, change: TransactionLike])[] = [

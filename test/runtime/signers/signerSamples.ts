@@ -12,6 +12,7 @@ export const WALLET = new Wallet(id("a key in a remote signer"));
 export const TARGET = { chainId: 31_337n, gateway: "0x00000000000000000000000000000000000000a1" };
 /** Its numbers are too large for a JSON number. */
 export const HEADER = headerAt(2n ** 63n + 1n, 2n ** 53n + 1n, id("acc"));
+export const ROTATION = { epoch: 2n, validUntil: 2_000_000_000n, signers: [ZeroAddress, WALLET.address] };
 
 export const transactionOf = (type: UnsignedTransaction["type"]): UnsignedTransaction => ({
   ...{
@@ -28,7 +29,10 @@ export const transactionOf = (type: UnsignedTransaction["type"]): UnsignedTransa
 });
 
 /** Signs one of each kind of statement and transaction, with a remote key or locally. */
-export async function signSamples(key: RemoteKey | Wallet): Promise<Readonly<Record<string, unknown>>> {
+export async function signSamples(
+  key: RemoteKey | Wallet,
+  { hasRotation } = { hasRotation: true },
+): Promise<Readonly<Record<string, unknown>>> {
   const { signal } = new AbortController();
   const statements = key instanceof Wallet ? new KeySigner(key.privateKey) : key;
   const signTransaction = (transaction: UnsignedTransaction) =>
@@ -36,12 +40,11 @@ export async function signSamples(key: RemoteKey | Wallet): Promise<Readonly<Rec
       ? encodeSigned(transaction, key.signingKey.sign(signingHash(transaction)))
       : key.requestTransaction(transaction, signal);
   const rollup = { chainId: TARGET.chainId, rollup: TARGET.gateway };
-  const rotation = { epoch: 2n, validUntil: 2_000_000_000n, signers: [ZeroAddress, WALLET.address] };
   const [layer2, owner] = [await walletSigner(key, rollup), new Uint8Array(20).fill(1)];
   const account = { holder: 3, owner, nonce: 4n };
   return {
     header: await statements.signHeader(HEADER, TARGET),
-    rotation: await statements.signRotation(rotation, TARGET),
+    rotation: hasRotation && (await statements.signRotation(ROTATION, TARGET)),
     certificate: await statements.signCertificate({ batchHash: id("batch"), number: 5n, epoch: 2n }, rollup),
     transferToNew: await layer2.sign({ kind: "TransferToNew", from: 1, to: owner, amount: 1n }, { asset: 0 }, account),
     transfer: await layer2.sign(

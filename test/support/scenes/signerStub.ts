@@ -38,6 +38,8 @@ export async function startSignerStub(
     if (rejection !== undefined) throw new Error(rejection);
     if (method === signTyped) {
       const payload = dialect === "clef" ? params[1] : (JSON.parse(params[1] as string) as unknown);
+      if (dialect === "clef" && JSON.stringify(payload).includes("address[]"))
+        throw new Error("unhandled type address[]");
       return signTypedData(wallet, payload as TypedData);
     }
     const { from: _, gas, ...fields } = params[0] as Readonly<Record<string, string>>;
@@ -64,12 +66,12 @@ export interface RemoteSigner extends Listening {
   hold(): () => void;
 }
 
-/** Starts a remote signer with Clef's methods. The key's timeout only ends a test that hangs. */
+/** Starts a remote signer with Web3Signer's methods. The key's timeout only ends a test that hangs. */
 export async function startRemoteSigner(wallet: BaseWallet): Promise<RemoteSigner> {
   let held = Promise.resolve();
-  const listening = await startSignerStub(wallet, "clef", {
+  const listening = await startSignerStub(wallet, "web3signer", {
     async intercept({ method }, respond) {
-      const isSigning = method.startsWith("account_sign");
+      const isSigning = method.startsWith("eth_sign");
       if (signer.isDown) {
         if (isSigning) signer.requests += 1;
         throw new Error("the signer is down");
