@@ -249,8 +249,8 @@ export interface RemoteTransactionSigner {
 }
 
 /**
- * The validator's signing key, used for lane headers and signer set rotations. A remote key returns a promise, which can
- * take seconds or reject with a retriable error, so never wait for it inside a database transaction.
+ * The validator's signing key, used for lane headers and signer set rotations. A remote key returns a promise, which
+ * can take seconds or reject with a retriable error, so never wait for it inside a database transaction.
  */
 export interface AttestationSigner {
   readonly address: string;

@@ -128,7 +128,8 @@ monitor:
 # except `directory`. To use another site's sequencer, replace the whole section with that sequencer's URL.
 sequencer:
   # Key that posts batches. Its account holds the sequencer bond. Every `sender` in this file can also be held by a
-  # remote signer, written as { rpc: https://signer.example, address: "0x…" }. See docs/guides/operate/remote-signers.md.
+  # remote signer, written as { rpc: https://signer.example, address: "0x…" }.
+  # See docs/guides/operate/remote-signers.md.
   sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
   # host: 127.0.0.1
   # e.g. port: 7482

@@ -75,7 +75,7 @@ export class SignerClient {
 
   /**
    * Requests an EIP-712 signature.
-   * @param payload The typed data in the JSON format of EIP-712. Clef takes it as an object, and the others as a string.
+   * @param payload The typed data in the JSON format of EIP-712. Clef takes an object, and the others a string.
    */
   signTypedData(
     account: string,

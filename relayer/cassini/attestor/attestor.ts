@@ -28,8 +28,8 @@ const RECOVERY_PAUSE_MS = 500;
 const RECOVERY_ROUND_MS = 5_000;
 
 /**
- * Signs a lane's headers with one key, for the epochs whose signer set contains that key. Each signature is stored in the
- * database before it is served to peers.
+ * Signs a lane's headers with one key, for the epochs whose signer set contains that key. Each signature is stored in
+ * the database before it is served to peers.
  *
  * During a key rotation, each key has its own attestor, so that an unavailable key does not hold up the other.
  */

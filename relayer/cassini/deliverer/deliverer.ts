@@ -8,7 +8,7 @@ import { laneId } from "../../store/repositories/laneRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
+import { decodeCallResult, revertName } from "../../../runtime/chain/callResult";
 import { targetOf } from "../lane";
 import {
   batchesOf,
@@ -323,8 +323,11 @@ export class Deliverer {
   private async needsMoreGas({ data, gas }: Plan, signal: AbortSignal): Promise<boolean> {
     const { maxGas } = this.deps.options.limits;
     if (gas >= maxGas) return false;
-    const result = await this.deps.target.call(this.lane.targetGateway, data, signal, maxGas).catch(revertOf);
-    return !(result instanceof ContractRevert);
+    // Any failure counts as a revert, because a node may reject a gas limit above its chain's block gas limit.
+    return this.deps.target.call(this.lane.targetGateway, data, signal, maxGas).then(
+      () => true,
+      () => false,
+    );
   }
 
   /**
