@@ -404,6 +404,18 @@ describe("EndpointQuorum", () => {
     }
   });
 
+  it("reports a call as reverted if its gas limit is too low to start or to finish it", async () => {
+    // The code writes one storage slot, which brings the call to about 43,000 gas.
+    const writer = "0x000000000000000000000000000000000000570e";
+    await node.rpc("hardhat_setCode", [writer, "0x600160005500"]);
+    const chain = reader();
+    expect(await chain.call(writer, "0x", signal, 50_000n)).to.equal("0x");
+    for (const gasLimit of [1_000n, 30_000n]) {
+      const error = await chain.call(writer, "0x", signal, gasLimit).catch((thrown: unknown) => thrown);
+      expect(error).to.include({ name: "ContractRevert", data: "0x" });
+    }
+  });
+
   describe("transactions found by their logs", () => {
     const emitted = { address: EMITTER, topics: [id("Topic")] };
     const STRANGERS = 20;
