@@ -121,7 +121,8 @@ export function stakesOf({
 }: Pick<SequencerRunDeps, "config" | "rollup" | "reader" | "clock">): StakeSource {
   if (config.staking === undefined) return NO_STAKES;
   const visitors = config.visitorRpc && VisitorRpc.of("sequencer", config.visitorRpc, clock);
-  const call: ChainReader["call"] = (...given) => visitors?.call(undefined, ...given) ?? reader.call(...given);
+  const call: ChainReader["call"] = (to, data, signal) =>
+    visitors?.call(undefined, to, data, signal) ?? reader.call(to, data, signal);
   return new ChainStakes({ staking: config.staking, rollup }, { call }, clock);
 }
 

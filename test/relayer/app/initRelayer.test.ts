@@ -6,7 +6,7 @@ import { networkSettings } from "../../../deploy/networkFile";
 import { enrol } from "../../../relayer/app/init/enrol";
 import { initRelayer } from "../../../relayer/app/init/initRelayer";
 import { loadConfig } from "../../../relayer/app/loadConfig";
-import { addressOf, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
+import { addressOf, loadPrivateKey, writeKeystore, type LocalKeySource } from "../../../runtime/config/keystore";
 import { RelayerError } from "../../../runtime/errors";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { writeDeploymentFile } from "../../support/deploymentFile";
@@ -67,7 +67,10 @@ describe("relayer init", () => {
     const { roles, send, chains, signer, sender, peers } = loadConfig(config, {});
     expect(roles).to.include({ attestor: true, deliverer: true, certifier: true, challenger: true });
     expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, HASH]);
-    const key = await loadPrivateKey(signer!, { prompt: undefined, warn: (message) => expect.fail(message) });
+    const key = await loadPrivateKey(signer as LocalKeySource, {
+      prompt: undefined,
+      warn: (message) => expect.fail(message),
+    });
     expect(computeAddress(key)).to.equal(await addressOf(signer!));
     expect(statSync(config).mode).to.equal(privateFileMode());
     expect(said).to.contain("block 4000 ").and.contain(HASH).and.not.contain("owner.password");
