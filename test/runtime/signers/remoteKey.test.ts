@@ -12,6 +12,7 @@ import { startSignerStub, type SignerBehaviour } from "../../support/scenes/sign
 import { HEADER, ROTATION, TARGET, WALLET, signSamples, transactionOf } from "./signerSamples";
 
 const { signal } = new AbortController();
+const NO_METHOD = -32_601;
 const OTHER = new Wallet(id("another key"));
 
 describe("A remote key", () => {
@@ -32,10 +33,12 @@ describe("A remote key", () => {
   /** Returns a key whose signer responds only to the exact requests in a file of recorded responses. */
   async function replaying(file: string): Promise<RemoteKey> {
     const { exchanges } = JSON.parse(readFileSync(join(__dirname, file), "utf8")) as {
-      readonly exchanges: readonly (RpcCall & { readonly result?: unknown; readonly error?: object })[];
+      readonly exchanges: readonly (RpcCall & { readonly result?: unknown; readonly error?: { code: number } })[];
     };
     const replay = async ({ method, params }: RpcCall): Promise<unknown> => {
-      const found = exchanges.find((each) => each.method === method && isDeepStrictEqual(each.params, params));
+      const found = exchanges.find(
+        (each) => each.method === method && (each.error?.code === NO_METHOD || isDeepStrictEqual(each.params, params)),
+      );
       return found?.result ?? Promise.reject(found?.error ?? new Error("this request was not recorded"));
     };
     return keyAt(await urlOf(listenForRpc(replay)));
@@ -131,7 +134,7 @@ describe("A remote key", () => {
   it("fails with a retriable error if the signer times out, returns no JSON or lacks the methods", async () => {
     const silent = keyAt(await urlOf(listen(() => undefined)), 100);
     const page = keyAt(await urlOf(listen((_, response) => response.writeHead(502).end("<html>"))));
-    const node = keyAt(await urlOf(listenForRpc(() => Promise.reject({ code: -32_601, message: "no" }))));
+    const node = keyAt(await urlOf(listenForRpc(() => Promise.reject({ code: NO_METHOD, message: "no" }))));
     for (const key of [silent, page, node]) {
       expect(await signHeader(key).catch((error: unknown) => error)).to.include({
         code: "SIGNER_UNAVAILABLE",
