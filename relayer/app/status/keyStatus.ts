@@ -1,8 +1,10 @@
 import { describeError } from "../../../runtime/errors";
+import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import type { RelayerConfig } from "../../config/config";
 import type { ChainAccess } from "../chainAccess";
-import { listedFinding } from "../doctor/remoteKeyFindings";
 import { readKeyRotation } from "../keyRotation";
+
+const SEE_RUNBOOK = "see RemoteSignerDown in docs/guides/operate/runbook.md";
 
 /** The parts of a status report that describing the keys reads and extends. */
 interface Report {
@@ -21,13 +23,14 @@ export async function describeKeys({ config, accounts, access, signal, lines, ne
     ...(signer === undefined ? [] : (["signer", "nextSigner"] as const)),
     ...(config.send ? (["sender"] as const) : []),
   ];
-  const checks = used.flatMap((name) => {
+  for (const name of used) {
     const source = config[name];
-    return source !== undefined && "rpc" in source ? [listedFinding(name, source, signal)] : [];
-  });
-  for (const { subject, ok, detail, remedy } of await Promise.all(checks)) {
-    if (ok) lines.push(`${subject}: remote key ${detail}`);
-    else needs.push(`${subject}: ${detail} ${remedy}`);
+    if (source === undefined || !("rpc" in source)) continue;
+    const key = new RemoteKey(source);
+    await key.requireListed(signal).then(
+      () => lines.push(`${name}: remote key ${key.address} at ${key.location}`),
+      (error: unknown) => needs.push(`${name}: ${describeError(error)} (${SEE_RUNBOOK})`),
+    );
   }
   if (signer === undefined) return;
   try {
