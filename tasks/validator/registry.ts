@@ -97,8 +97,9 @@ export async function keyWithConsent(
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);
     throw new TaskError(
-      `--consent is missing. Run \`relayer keys consent ${operator}\` on the relayer's machine to get it. It is the ` +
-        `signature of the digest ${digest} by the key ${signer}, in its 64-byte form (EIP-2098).`,
+      `--consent is missing. Run \`relayer keys consent ${operator}\` on the relayer's machine to get it. ` +
+        `Alternatively, use the key ${signer} to sign the digest ${digest}, and pass the signature in its 64-byte ` +
+        "form (EIP-2098).",
     );
   }
   return { signer, consent: args.consent };
