@@ -11,6 +11,7 @@ import { fallbackWarnings } from "../hardForks";
 import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { describeEvidence } from "./evidenceStatus";
+import { describeKeys } from "./keyStatus";
 import { askOwnProcess, ownMetrics, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
@@ -32,6 +33,7 @@ export const NOTHING_NEEDED = "nothing needs the operator";
 /** Addresses of the operator's keys; undefined if not configured. */
 export interface OwnAccounts {
   readonly signer: string | undefined;
+  readonly nextSigner?: string | undefined;
   readonly sender: string | undefined;
 }
 
@@ -70,6 +72,7 @@ export async function describeStatus(
     }
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
+  await describeKeys(status);
   const evidence = describeEvidence(await store.evidence.all(), config);
   lines.push(...evidence.lines);
   needs.push(...evidence.needs);
@@ -135,7 +138,8 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
 
 async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Promise<void> {
   const { access, signal, lines, needs } = status;
-  const { signer } = status.accounts;
+  const { signer, nextSigner } = status.accounts;
+  const isOwn = (key: string): boolean => key === signer || key === nextSigner;
   const chain = access.get(chainId) as ChainAccess;
   try {
     const { epoch, validUntil, signers } = await chain.currentEpoch(signal);
@@ -144,11 +148,11 @@ async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Pr
     lines.push(`${name}: epoch ${epoch}, ${quorum}, valid until ${isoTime(validUntil)}`);
     const open = await chain.publishableFrom(signal);
     if (open !== undefined) lines.push(`  the registry accepts the next epoch from ${isoTime(open)} on`);
-    lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
+    lines.push(...signers.map((each) => `  ${each}${isOwn(each) ? " (this operator)" : ""}`));
     const now = BigInt(Math.floor(Date.now() / 1_000));
     if (validUntil - now < renewedBeforeSeconds(chainId))
       needs.push(`the signer set of ${name} is only valid until ${isoTime(validUntil)}`);
-    if (signer !== undefined && !signers.includes(signer)) {
+    if (signer !== undefined && !signers.some(isOwn)) {
       needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
     }
   } catch (error) {
