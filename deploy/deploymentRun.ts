@@ -12,7 +12,9 @@ import { validateParameters } from "./validateParameters";
 export interface DeploymentEvent {
   readonly step: string;
   /** `done` means that the step was already on chain. Other steps go through sending, mined and recorded. */
-  readonly phase: "done" | "sending" | "mined" | "recorded";
+  readonly phase: "done" | "sending" | "retrying" | "mined" | "recorded";
+  /** For `retrying`, the reason why the node has not accepted the transaction yet. */
+  readonly reason?: string;
   readonly transaction?: string;
   readonly gasUsed?: bigint;
   /** The fee that the transaction paid, in wei. */
@@ -120,10 +122,13 @@ export class Run {
     done: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<TransactionReceipt | undefined> {
     await this.observe({ step, phase: "sending" });
-    const receipt = await sendAndWait(this.sending(), step, transaction).catch(async (error: unknown) => {
-      if (!(await done())) throw error;
-      return undefined;
-    });
+    const onRetry = (reason: string): Promise<void> => this.observe({ step, phase: "retrying", reason });
+    const receipt = await sendAndWait({ ...this.sending(), onRetry }, step, transaction).catch(
+      async (error: unknown) => {
+        if (!(await done())) throw error;
+        return undefined;
+      },
+    );
     if (receipt === undefined) return undefined;
     await this.observe({ step, phase: "mined", transaction: receipt.hash, gasUsed: receipt.gasUsed, fee: receipt.fee });
     return receipt;

@@ -29,7 +29,7 @@ async function run(config: RelayerConfig): Promise<number> {
 
 async function doctor(config: RelayerConfig): Promise<number> {
   const { diagnose, reportFindings } = await import("./app/doctor/doctor");
-  const warnings: string[] = [];
+  const warnings = [...(await import("./app/doctor/providerWarnings")).providerWarnings(config.chains)];
   const keys: KeyOptions = {
     prompt: terminalPrompt(),
     warn: (message, context) => warnings.push(`! ${String(context.path)}: ${message}`),

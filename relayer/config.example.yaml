@@ -74,7 +74,7 @@ chains:
     # pollMs: 450
     # Timeout of an RPC request, in milliseconds.
     # requestTimeoutMs: 5000
-    # Maximum number of blocks in one eth_getLogs request.
+    # Maximum number of blocks in one eth_getLogs request. The relayer asks for fewer if a provider has a lower limit.
     # logRange: 1000
     # The relayer reports that it is not ready if the latest finalized block is older than this many seconds. Defaults
     # to 60 on BSC and 3600 on other chains. Local chains have no limit by default.

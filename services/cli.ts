@@ -68,6 +68,7 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   const { doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
   const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
   warnings.push(...sharedEndpointWarnings(site));
+  warnings.push(...(await import("../relayer/app/doctor/providerWarnings")).providerWarnings(site.chains));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 

@@ -23,11 +23,13 @@
 chains:
   - name: bsc
     deployment: deploy/deployments/bscTestnet.json
-    rpcUrls: [https://rpc.one.example]
+    # With only one RPC provider, its outage stops all games, and `doctor` warns. The indexer needs a majority of the
+    # providers, so it takes three to keep it running too.
+    rpcUrls: [https://rpc.one.example, https://rpc.two.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
     # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
     # up the RPC plan that the sequencer depends on. Without it, `rpcUrls` are used, and `doctor` warns.
-    # e.g. visitorRpcUrl: https://rpc.two.example
+    # e.g. visitorRpcUrl: https://rpc.visitors.example
     # The chain's name, the symbol of its native token and a public RPC URL, which are passed to users' wallets. BSC and
     # its testnet do not need them.
     # e.g. title: opBNB

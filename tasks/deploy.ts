@@ -58,6 +58,7 @@ withSessionParams(
       used += event.gasUsed ?? 0n;
       paid += event.fee ?? 0n;
       if (event.phase === "done") say(`  ${event.step}: already done`);
+      if (event.phase === "retrying") say(`  ${event.step}: not accepted yet (${event.reason}), so sending it again`);
       if (event.phase === "mined") say(`  ${event.step}: ${event.gasUsed} gas, ${event.transaction}`);
       // An earlier run sent this step's transaction, but stopped before saving it to the deployment file.
       if (event.phase === "recorded" && event.step !== sent) say(`  ${event.step}: found on chain and saved`);

@@ -2,6 +2,7 @@ import { formatEther, type ErrorDescription } from "ethers";
 import { findExplanation } from "../protocol/errorExplanations";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
+import { classifyRejection } from "../runtime/txManager/broadcastError";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
 
 /**
@@ -44,7 +45,7 @@ export async function explain(error: unknown, artifacts: ArtifactSource): Promis
   const reason = await revertOf(error, artifacts);
   if (reason !== undefined) return formatRevert(reason);
   const text = error instanceof Error ? error.message : String(error);
-  if (/insufficient funds|doesn't have enough funds/i.test(text)) {
+  if (classifyRejection({ message: text }) === "insufficientFunds") {
     return "The account has insufficient funds for the gas and the value. Send it some of the native token";
   }
   return undefined;

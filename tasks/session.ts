@@ -7,13 +7,15 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../deploy/parameters";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
+import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
-import { NoWalletResponseError, lostEndpoint } from "./signers/noResponse";
+import { NoWalletResponseError } from "./signers/noResponse";
+import { lostEndpoint } from "../deploy/rpcErrors";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
 
@@ -30,6 +32,14 @@ export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: Lo
     );
   }
   say(reason);
+}
+
+/** Describes the logs that a search could not read, and what to do about it. */
+export function missingLogs({ network }: Session, { from, failure }: LogSearch): string {
+  return (
+    `the RPC endpoint of ${network} does not serve logs before block ${from} (${failure}). Configure an RPC URL ` +
+    "that keeps older logs, such as an archive node's (see .env.example)"
+  );
 }
 
 /**

@@ -21,6 +21,12 @@ export interface LogArgs extends BuildArgs {
   readonly withoutLogs?: boolean;
 }
 
+/** Parameters of a task that reads only recent logs by default. */
+export interface HistoryArgs extends CommonArgs {
+  /** Read all logs since the deployment. */
+  readonly all?: boolean;
+}
+
 /** Adds the parameters of {@link CommonArgs} to a task. */
 export function withCommonParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSessionParams(definition).addOptionalParam(

@@ -2,7 +2,7 @@ import { keccak256, type Provider } from "ethers";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
 import type { ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
-import { eventsSince } from "../eventLogs";
+import { firstBlockOf, logHistoryOf } from "../logHistory";
 import type { SourceSubject } from "./publishSources";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 
@@ -16,19 +16,28 @@ export interface TokenCreation {
   readonly transaction: string;
 }
 
-/** Returns every token that the factory has created, or undefined if the RPC endpoint does not serve the logs. */
+/**
+ * Returns the tokens that the factory has created, and the number of older ones whose logs the RPC endpoint does not
+ * serve. The search stops at the first token.
+ */
 export async function tokenCreations(
   factory: Factory,
   deploymentFile: DeploymentFile,
   provider: Provider,
-): Promise<readonly TokenCreation[] | undefined> {
-  const events = await eventsSince(provider, deploymentFile.contracts.QSCFactory?.block ?? 0, (from, to) =>
-    factory.queryFilter(factory.filters.QSCCreated(), from, to),
+): Promise<{ readonly created: readonly TokenCreation[]; readonly missing: number }> {
+  const address = await factory.getAddress();
+  // A contract's nonce starts at 1 and counts the contracts that it creates (EIP-161), which is one for each token.
+  let missing = (await provider.getTransactionCount(address)) - 1;
+  if (missing === 0) return { created: [], missing };
+  const { logs } = await logHistoryOf(provider).search(
+    { address, topics: [QSC_FACTORY.getEvent("QSCCreated").topicHash] },
+    { from: firstBlockOf(deploymentFile, "QSCFactory"), until: (page) => (missing -= page.length) <= 0 },
   );
-  return events?.map(({ args, transactionHash }) => {
-    const { token, symbol, homeChainId } = args;
-    return { token, symbol, homeChainId, transaction: transactionHash };
+  const created = logs.map((log) => {
+    const { token, symbol, homeChainId } = QSC_FACTORY.decodeEventLog("QSCCreated", log);
+    return { token, symbol, homeChainId, transaction: log.transactionHash };
   });
+  return { created, missing: Math.max(missing, 0) };
 }
 
 /**

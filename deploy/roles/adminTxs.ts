@@ -1,12 +1,13 @@
-import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
+import { Interface, getAddress, type Provider, type Result, type TransactionReceipt } from "ethers";
 import type { CouncilAccessManagerAbi } from "../../protocol/abi/councilAccessManager";
 import type { EventFields, EventName } from "../../protocol/contractAbi";
 import type { DeployedAbis } from "../../protocol/deployedAbis";
+import type { ChainLog, LogFilter } from "../../runtime/ports";
 import type { ExpectedStateByEvent } from "../application";
 import { APPLICATIONS } from "../applications";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
-import { eventsSince } from "../eventLogs";
 import type { Finding } from "../finding";
+import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../logHistory";
 import { NO_FEES, formatLaneFees, formatLaneLimits } from "../parameters/lanes";
 import {
   serializeArgs,
@@ -123,11 +124,6 @@ function role(id: unknown): string {
   return roleName(BigInt(String(id)));
 }
 
-/** An admin event of a deployed contract, with the hash of the transaction that emitted it. */
-interface Happened extends AdminEvent {
-  readonly transaction: string;
-}
-
 interface ContractLog {
   readonly address: string;
   readonly topics: readonly string[];
@@ -177,22 +173,31 @@ export class AdminTxReader {
   }
 
   /**
-   * Adds to each mismatched finding the hash of the transaction that last changed its value, if the RPC endpoint serves
-   * the logs.
+   * Adds to each mismatched finding the hash of the transaction that last changed its value, if that happened in the
+   * last 30 days and the RPC endpoint serves the logs.
    */
   async attribute(findings: readonly Finding[], provider: Provider): Promise<readonly Finding[]> {
-    if (findings.every(({ verdict }) => verdict !== "different")) return findings;
+    const different = findings.filter(({ verdict }) => verdict === "different");
+    if (different.length === 0) return findings;
     const setBy = new Map<string, string>();
-    for (const event of (await this.happened(provider)) ?? []) {
-      for (const [subject] of this.expectedOf(event)) setBy.set(subject, event.transaction);
-    }
+    const until = (logs: readonly ChainLog[]): boolean => {
+      for (const log of [...logs].reverse()) {
+        const event = this.read(log);
+        for (const [subject] of event === undefined ? [] : this.expectedOf(event))
+          if (!setBy.has(subject)) setBy.set(subject, log.transactionHash);
+      }
+      return different.every(({ subject }) => setBy.has(subject));
+    };
+    const history = logHistoryOf(provider);
+    const from = await history.blockBefore(RECENT_SECONDS, firstBlockOf(this.deploymentFile, "AccessManager"));
+    await history.search(this.filter(), { from, until });
     return findings.map((each) => {
       const transaction = each.verdict === "different" ? setBy.get(each.subject) : undefined;
       return transaction === undefined ? each : { ...each, transaction };
     });
   }
 
-  private async happened(provider: Provider): Promise<readonly Happened[] | undefined> {
+  private filter(): LogFilter {
     const deciding = [...this.contracts].filter(([, { name }]) => EXPECTED_STATE[name] !== undefined);
     const address = deciding.map(([each]) => each);
     const topics = [
@@ -200,19 +205,11 @@ export class AdminTxReader {
         Object.keys(EXPECTED_STATE[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
       ),
     ];
-    const logs = await eventsSince(
-      provider,
-      this.deploymentFile.contracts.AccessManager?.block ?? 0,
-      (fromBlock, toBlock) => provider.getLogs({ address, topics, fromBlock, toBlock }),
-    );
-    return logs?.flatMap((log) => {
-      const event = this.read(log);
-      return event === undefined ? [] : [{ ...event, transaction: log.transactionHash }];
-    });
+    return { address, topics };
   }
 
   private read({ address, topics, data }: ContractLog): AdminEvent | undefined {
-    const contract = this.contracts.get(address);
+    const contract = this.contracts.get(getAddress(address));
     const parsed = contract?.abi.parseLog({ topics, data });
     if (contract === undefined || parsed == null || EXPECTED_STATE[contract.name]?.[parsed.name] === undefined)
       return undefined;

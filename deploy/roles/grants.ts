@@ -1,24 +1,35 @@
 import type { Provider } from "ethers";
-import type { ContractTypes } from "../contracts";
-import { eventsSince } from "../eventLogs";
+import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
+import type { ChainLog } from "../../runtime/ports";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
+import { firstBlockOf, logHistoryOf } from "../logHistory";
 import { ADMIN_ROLE } from "./roles";
 
+type Grant = readonly [role: bigint, account: string];
+
 /**
- * Returns every pair of role and account that was ever granted, or undefined if the RPC endpoint does not serve the
- * logs.
+ * Returns every pair of role and account that was ever granted. The access manager cannot list its members, and a
+ * membership never expires, so this needs all logs since the deployment.
+ * @param until Called with the grants of each page of logs, newest page first. Returning true ends the search.
+ * @returns The grants that were found. `isComplete` is false if older logs were not read or are not served.
  */
 export async function grantsOf(
-  accessManager: ContractTypes["AccessManager"],
   deploymentFile: DeploymentFile,
   provider: Provider,
-): Promise<readonly (readonly [bigint, string])[] | undefined> {
-  const events = await eventsSince(provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
-    accessManager.queryFilter(accessManager.filters.RoleGranted(), from, to),
+  until?: (grants: readonly Grant[]) => Promise<boolean>,
+): Promise<{ readonly grants: readonly Grant[]; readonly isComplete: boolean }> {
+  const address = deploymentFile.contracts.AccessManager?.address as string;
+  const { logs, failure } = await logHistoryOf(provider).search(
+    { address, topics: [COUNCIL_ACCESS_MANAGER.getEvent("RoleGranted").topicHash] },
+    { from: firstBlockOf(deploymentFile, "AccessManager"), until: (page) => until?.(page.map(grantOf)) ?? false },
   );
-  if (events === undefined) return undefined;
-  const granted = new Map<string, readonly [bigint, string]>();
-  for (const { args } of events) granted.set(`${args.roleId}:${args.account}`, [args.roleId, args.account]);
+  const granted = new Map(logs.map(grantOf).map((grant) => [grant.join(), grant]));
   // The deployer became admin when the manager was created. If that log is missing, others may be missing too.
-  return granted.has(`${ADMIN_ROLE}:${deploymentFile.deployer}`) ? [...granted.values()] : undefined;
+  const isComplete = failure === undefined && granted.has(`${ADMIN_ROLE},${deploymentFile.deployer}`);
+  return { grants: [...granted.values()], isComplete };
+}
+
+function grantOf(log: ChainLog): Grant {
+  const { roleId, account } = COUNCIL_ACCESS_MANAGER.decodeEventLog("RoleGranted", log);
+  return [roleId, account];
 }

@@ -60,16 +60,16 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   const { provider, parameters, deploymentFile } = options;
   const artifacts = options.artifacts ?? buildArtifacts();
   const contracts = await connectContracts(deploymentFile, provider, artifacts);
-  const granted = await grantsOf(contracts.accessManager, deploymentFile, provider);
+  const { grants, isComplete } = await grantsOf(deploymentFile, provider);
   const expected = expectedView(parameters, deploymentFile);
   decide(expected, deploymentFile, await AdminTxReader.over(deploymentFile, artifacts));
-  const ids = [...new Set([...ROLES.map(({ id }) => id), ...(granted ?? []).map(([role]) => role)])];
+  const ids = [...new Set([...ROLES.map(({ id }) => id), ...grants.map(([role]) => role)])];
   const abilities = await foundAbilities(contracts, ids, artifacts);
   const candidates = new Map<bigint, Set<string>>();
   const suspect = (role: bigint, account: string): void => {
     candidates.set(role, (candidates.get(role) ?? new Set()).add(account));
   };
-  for (const [role, account] of granted ?? []) suspect(role, account);
+  for (const [role, account] of grants) suspect(role, account);
   for (const [role, members] of expected.members) for (const account of members.keys()) suspect(role, account);
   for (const role of ids) suspect(role, deploymentFile.deployer);
   const found: RoleView = { abilities, members: await foundMembers(contracts, candidates) };
@@ -77,7 +77,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
 
   const names = accountNames(parameters, deploymentFile);
   const roles = [...new Set([...ids, ...abilities.keys()])].sort((one, other) => (one < other ? -1 : 1));
-  return { rows: roles.flatMap((role) => rowsOf(role, expected, found, names)), complete: granted !== undefined };
+  return { rows: roles.flatMap((role) => rowsOf(role, expected, found, names)), complete: isComplete };
 }
 
 /**

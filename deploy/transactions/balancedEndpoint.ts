@@ -3,6 +3,7 @@ import {
   JsonRpcApiProvider,
   Network,
   toQuantity,
+  type BlockTag,
   type JsonRpcError,
   type JsonRpcResult,
   type Provider,
@@ -14,7 +15,7 @@ import {
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
-import { innermost } from "./transactions";
+import { nodeErrorOf } from "../rpcErrors";
 
 /**
  * The maximum time to wait for the slowest node behind a load-balanced RPC endpoint to receive a block that another
@@ -80,7 +81,7 @@ class BalancedProvider extends JsonRpcApiProvider {
       try {
         return await this.endpoint.send(method, [...params.slice(0, at), toQuantity(this.head)]);
       } catch (error) {
-        if (FINAL.test(innermost(error)) || performance.now() > deadline) throw error;
+        if (FINAL.test(nodeErrorOf(error).message) || performance.now() > deadline) throw error;
         await delay(this.pollMs);
         // Refresh the block number, because nodes also prune old state.
         await this.newest();
@@ -134,9 +135,14 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> {
     return this.signer.getAddress();
   }
 
+  override async getNonce(blockTag?: BlockTag): Promise<number> {
+    const count = await super.getNonce(blockTag);
+    return blockTag === "pending" ? Math.max(this.nextNonce, count) : count;
+  }
+
   override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
     const from = await this.getAddress();
-    const nonce = Math.max(this.nextNonce, await this.provider.getTransactionCount(from, "pending"));
+    const nonce = request.nonce ?? (await this.getNonce("pending"));
     const gasLimit = request.gasLimit ?? (await this.provider.estimateGas({ ...request, from }));
     const sent = await this.signer.sendTransaction({ ...request, nonce, gasLimit });
     this.nextNonce = nonce + 1;

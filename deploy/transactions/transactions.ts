@@ -1,29 +1,27 @@
-import type { Provider, Signer, TransactionReceipt } from "ethers";
+import type { TransactionReceipt } from "ethers";
 import { DeploymentError } from "../deploymentError";
 import type { Fees } from "./gasPrice";
+import { TransactionRejected, sendOnce, type SendOptions } from "./sendOnce";
 
-export interface Sending {
-  readonly signer: Signer;
-  readonly provider: Provider;
+export interface Sending extends SendOptions {
   /** Number of confirmations to wait for. */
   readonly confirmations: number;
-  /** Milliseconds between two polls. */
-  readonly pollMs: number;
   /** Returns the gas fees to offer. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
 }
 
 const TIMEOUT_MS = 10 * 60_000;
 
-/** Sends a transaction and waits for its confirmations. Throws if it is rejected or reverts. */
+/** Sends a transaction and waits for its confirmations. Throws if it is rejected for good or reverts. */
 export async function sendAndWait(
-  { signer, provider, confirmations, pollMs, fees }: Sending,
+  sending: Sending,
   step: string,
   transaction: { readonly to: string; readonly data: string },
 ): Promise<TransactionReceipt> {
-  const offered = await fees?.();
-  const { hash } = await signer.sendTransaction({ ...transaction, ...offered }).catch((error: unknown) => {
-    throw rejectionOf(step, error) ?? error;
+  const { signer, provider, confirmations, pollMs, fees } = sending;
+  const request = { ...transaction, ...(await fees?.()), nonce: await signer.getNonce("pending") };
+  const { hash } = await sendOnce(sending, request).catch((error: unknown) => {
+    throw error instanceof TransactionRejected ? explained(step, error) : error;
   });
   // Poll directly, because ethers only polls every 4 seconds.
   const receipt = await until(
@@ -66,44 +64,16 @@ async function until<Result>(pollMs: number, look: () => Promise<Result | undefi
   }
 }
 
-/** Known transaction rejections and their remedies. The wording varies between node clients. */
-const REJECTIONS: readonly { readonly said: RegExp; readonly key?: string; readonly advice: string }[] = [
-  {
-    said: /nonce too low|nonce has already been used|already known|replacement/i,
-    advice:
-      "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
-      "running, then try again.",
-  },
-  {
-    said: /underpriced|gas price too low|below (the )?minimum/i,
-    key: "GAS_PRICE",
-    advice: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
-  },
-  { said: /insufficient funds/i, advice: "Fund the deployer account, then try again." },
-];
+const ADVICE: Partial<Record<TransactionRejected["kind"], string>> = {
+  nonceUsed:
+    "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
+    "running, then try again.",
+  underpriced: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
+  insufficientFunds: "Fund the deployer account, then try again.",
+};
 
-function rejectionOf(step: string, error: unknown): DeploymentError | undefined {
-  const reason = innermost(error);
-  const known = REJECTIONS.find(({ said }) => said.test(reason));
-  if (known === undefined) return undefined;
-  const options = { cause: error, ...(known.key === undefined ? {} : { key: known.key }) };
-  return new DeploymentError(
-    `${step}: the RPC endpoint rejected the transaction (${reason}). ${known.advice}`,
-    options,
-  );
-}
-
-/** Extracts the node's original error message, which libraries wrap in their own errors. */
-export function innermost(error: unknown): string {
-  const {
-    error: cause,
-    info,
-    message,
-  } = error as {
-    readonly error?: unknown;
-    readonly info?: { readonly error?: unknown };
-    readonly message?: string;
-  };
-  const inner = cause ?? info?.error;
-  return inner == null ? String(message ?? error) : innermost(inner);
+function explained(step: string, { kind, message, cause }: TransactionRejected): DeploymentError {
+  const advice = ADVICE[kind] ?? "Repeating it did not help. Run the command again later, or use another RPC endpoint.";
+  const options = { cause, ...(kind === "underpriced" && { key: "GAS_PRICE" }) };
+  return new DeploymentError(`${step}: the RPC endpoint rejected the transaction (${message}). ${advice}`, options);
 }

@@ -2,8 +2,8 @@ import type { Provider } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { ContractTypes } from "../contracts";
 import type { Deployment } from "../deployment";
-import { eventsSince } from "../eventLogs";
 import { finding, withoutLogs, type Finding } from "../finding";
+import { logHistoryOf } from "../logHistory";
 import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
 /** Compares the constructor arguments and settings of the layer 2 contracts with the deployment parameters. */
@@ -67,11 +67,9 @@ async function verifyOtherSequencers(
   const [named, vaultSet] = [rollup.interface.getEvent("SequencerSet"), rollup.interface.getEvent("VaultSet")];
   const address = await rollup.getAddress();
   const topics = [[named.topicHash, vaultSet.topicHash]];
-  const logs = await eventsSince(provider, firstBlock, (fromBlock, toBlock) =>
-    provider.getLogs({ address, topics, fromBlock, toBlock }),
-  );
+  const { logs, failure } = await logHistoryOf(provider).search({ address, topics }, { from: BigInt(firstBlock) });
   // Every deployment emits `VaultSet`. If that log is missing, others may be missing too.
-  if (logs?.some((log) => log.topics[0] === vaultSet.topicHash) !== true) return [withoutLogs(subject)];
+  const isComplete = failure === undefined && logs.some((log) => log.topics[0] === vaultSet.topicHash);
   const accounts = new Set(
     logs
       .map((log) => ROLLUP.parseLog(log))
@@ -82,5 +80,6 @@ async function verifyOtherSequencers(
     if (account === undefined || account === expected) continue;
     if ((await rollup.posterOf(account)).sequencer) others.push(finding(`sequencer ${account}`, false, true));
   }
+  if (!isComplete) return [...others, withoutLogs(subject)];
   return others.length > 0 ? others : [finding(subject, "none", "none")];
 }

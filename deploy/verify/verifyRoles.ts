@@ -78,10 +78,10 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
   for (const { role, account } of memberChanges(deploymentFile)) await look(role, account);
   const findings = [...seen.values()];
 
-  const granted = await grantsOf(accessManager, deploymentFile, provider);
-  if (granted === undefined) return [...findings, withoutLogs("other members")];
-  for (const [role, account] of granted) await look(role, account);
+  const { grants, isComplete } = await grantsOf(deploymentFile, provider);
+  for (const [role, account] of grants) await look(role, account);
   const others = [...seen.values()].slice(findings.length).filter(({ verdict }) => verdict === "different");
+  if (!isComplete) return [...findings, ...others, withoutLogs("other members")];
   return [...findings, ...(others.length > 0 ? others : [finding("other members", "none", "none")])];
 }
 

@@ -109,7 +109,6 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.finality = finality;
     this.agreed = new AgreedBlocks(this.agreement, finality);
     this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes);
-    this.heads = polling && new HeadReader(this.final, this.pool, polling, votes !== undefined);
     // A block that is final by votes is older than the tagged one.
     const tag = votes === undefined ? finality : undefined;
     this.proofs = new StateProofs(chainId, this.pool, tag);
@@ -117,6 +116,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.logReader = new LogReader(this.pool, options.logRange ?? 5_000, (number, signal) =>
       this.headerAt(number, signal),
     );
+    this.heads = polling && new HeadReader(this.final, this.pool, this.logReader, polling, votes !== undefined);
   }
 
   async finalized(signal: AbortSignal): Promise<VerifiedBlock> {
@@ -186,7 +186,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     const final = this.reached >= query.to ? this.reached : (await this.finalized(signal)).number;
     if (final < query.to) throw notFinalYet(query.to, final);
     try {
-      return await this.logReader.page(query, signal);
+      return await this.logReader.page(query, signal, final);
     } catch (error) {
       throw endpointsFailed(
         error,

@@ -1,5 +1,8 @@
-import { RpcError } from "../chain/endpoints/rpc";
-import { describeError } from "../errors";
+/** A node's response to `eth_sendRawTransaction`, with its JSON-RPC error code if there is one. */
+interface PoolError {
+  readonly code?: number;
+  readonly message: string;
+}
 
 /**
  * The reason why a node rejected a raw transaction, normalized across node implementations. `busy` means that the node
@@ -18,34 +21,49 @@ export type BroadcastRejection =
 /** Error codes of rate limits: EIP-1474, and common extensions of providers. */
 const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]);
 
+/** Matches permanent errors whose wording or code resembles that of a temporary one. */
+const INVALID = /too many blobs|blob limit exceeded|exceeds block gas limit|not authorized to send/i;
+
+/**
+ * The error messages of transaction pools. The transaction manager, the tasks and the deployment all use this list. It
+ * covers geth, BSC, Erigon, Nethermind, Besu, anvil and Hardhat. The first match counts.
+ */
 const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
   [
     "known",
-    /already ?known|already imported|known transaction|already in (the )?(mem)?pool|transaction already exists|existing txn? with same hash/i,
+    /already ?known|already imported|\bknown transaction|already in (the )?(mem)?pool|transaction already exists|existing txn? with same hash/i,
   ],
   ["nonceUsed", /nonce (is )?too low|nonce has already been used|old ?nonce|invalid nonce; got/i],
-  ["nonceAhead", /nonce (is )?too (high|far)|nonce ?gap|NonceTooFar|gapped|can't be queued/i],
+  [
+    "nonceAhead",
+    /nonce (is )?too (high|far|distant)|nonce ?gap|NonceTooFar|gapped|can't be queued|with a lower nonce exists/i,
+  ],
   [
     "underpriced",
-    /underpriced|price below minimum|fee ?too ?low|gas price too low|less than block (base|blob)|too low for the next block|could not replace existing|ReplacementNotAllowed/i,
+    /underpriced|price below (configured )?minimum|below current base fee|fee ?too ?low|gas price too low|less than block (base|blob)|too low for the next block|could not replace existing|ReplacementNotAllowed/i,
   ],
-  // Nodes keep blob transactions in a separate pool, and an account cannot have both kinds pending (geth, BSC).
+  // Nodes keep blob transactions in a separate pool, and an account cannot have both kinds pending (geth, BSC). A
+  // pending EIP-7702 authorization reserves its account in the same way.
   ["reserved", /already reserved|PendingTxsOfOtherType|pending txs of other type/i],
-  ["insufficientFunds", /insufficient ?(funds|balance)|doesn't have enough funds|not enough balance/i],
+  ["insufficientFunds", /insufficient ?(funds|balance)|doesn't have enough funds|not enough balance|upfront cost/i],
+  // The pool is full, or has as many transactions from this account as it allows.
+  ["busy", /pool is full|in-flight transaction limit|account limit exceeded|tries to replace pending/i],
+  // The node or its provider is overloaded or not ready.
   [
     "busy",
-    /pool is full|too many|rate.?limit|request limit|in-flight transaction limit|capacity|throttl|time(d)? ?out|deadline exceeded|try again|overloaded|temporar|unavailable|syncing/i,
+    /too many|rate.?limit|request limit|capacity|throttl|time(d)? ?out|deadline exceeded|try again|overloaded|temporar|unavailable|syncing|sync is still in progress|pool not enabled/i,
   ],
 ];
 
-export function classifyRejection(error: unknown): BroadcastRejection {
-  if (error instanceof RpcError && BUSY_CODES.has(error.code)) return "busy";
-  const message = describeError(error);
+/** Classifies the error with which a node rejected a transaction. An unknown error counts as `other`. */
+export function classifyRejection({ code, message }: PoolError): BroadcastRejection {
+  if (INVALID.test(message)) return "other";
+  if (code !== undefined && BUSY_CODES.has(code)) return "busy";
   return KINDS.find(([, pattern]) => pattern.test(message))?.[0] ?? "other";
 }
 
 /** Extracts the minimum tip, in wei per gas, from an `underpriced` error message (geth and BSC). */
-export function minPriceOf(error: unknown): bigint | undefined {
-  const named = /minimum needed:? (\d{1,30})\b/.exec(describeError(error))?.[1];
+export function minPriceOf({ message }: PoolError): bigint | undefined {
+  const named = /minimum needed:? (\d{1,30})\b/.exec(message)?.[1];
   return named === undefined ? undefined : BigInt(named);
 }

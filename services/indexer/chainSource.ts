@@ -6,6 +6,7 @@ import { decodeCallResult } from "../../runtime/chain/callResult";
 import { EndpointPool } from "../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import type { PollingOptions } from "../../runtime/chain/finality/headReader";
+import { LogReader } from "../../runtime/chain/logs/logReader";
 import type { IndexerChainConfig } from "./indexerConfig";
 
 /** Maximum size of a response from a single RPC endpoint. */
@@ -23,6 +24,7 @@ export class ChainSource {
   watched: readonly string[];
   /** A separate endpoint pool for unverified requests, so that their failures cannot pause the quorum's endpoints. */
   private readonly pool: EndpointPool;
+  private readonly unverified: LogReader;
 
   constructor(
     readonly config: IndexerChainConfig,
@@ -32,6 +34,7 @@ export class ChainSource {
     this.watched = Object.values(config.contracts).map(({ address }) => address);
     this.reader = new EndpointQuorum({ ...options, polling: { ...polling, contracts: () => this.watched } });
     this.pool = new EndpointPool(options);
+    this.unverified = new LogReader(this.pool, config.logRange);
   }
 
   get gateway(): string {
@@ -41,6 +44,11 @@ export class ChainSource {
   /** Sends a JSON-RPC request to any one endpoint, and returns its unverified result. */
   ask(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
     return this.pool.first((endpoint, abort) => endpoint.ask(method, params, abort, MAX_RESPONSE_BYTES), signal);
+  }
+
+  /** Returns the unverified logs from block `from` to the latest block, according to any one endpoint. */
+  latestLogs(filter: LogFilter, from: bigint, signal: AbortSignal): Promise<readonly ChainLog[]> {
+    return this.unverified.latest(filter, from, MAX_RESPONSE_BYTES, signal);
   }
 
   /** Returns a function that calls a contract's view functions at a finalized block. */

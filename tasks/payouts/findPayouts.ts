@@ -1,8 +1,8 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, dataSlice, getAddress, zeroPadValue } from "ethers";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { eventsSince } from "../../deploy/eventLogs";
+import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
 import { openCurrency } from "../currency";
-import type { Session } from "../session";
+import { missingLogs, type Session } from "../session";
 import type { Call } from "../transactions/submit";
 
 /** An amount that a contract owes to an account, and the call that withdraws it. */
@@ -21,13 +21,14 @@ export interface Holdings {
 }
 
 /**
- * Finds the tokens and items in which an account may be owed something. Prints a warning if the RPC endpoint does not
- * serve logs.
+ * Finds the tokens and items in which an account may be owed something. BNB, COS, layer 2 tokens and the revenue tokens
+ * in the deployment file need no logs. Others are found in the logs of the last 30 days, or with `all`, in all logs.
+ * Prints a note if older logs were not read.
  */
 export async function findHoldings(
   session: Session,
   deployment: DeployedContracts,
-  account: string,
+  { account, all }: { readonly account: string; readonly all: boolean },
 ): Promise<Holdings> {
   const { revenueSplitter: splitter, games, rollup, deploymentFile } = deployment;
   const tokens = new Set([ZeroAddress, deploymentFile.contracts.COSToken?.address ?? ZeroAddress]);
@@ -35,25 +36,28 @@ export async function findHoldings(
   if (splitter === undefined || games === undefined || rollup === undefined) return { tokens: [...tokens], items: [] };
   const [{ channels }, { vault }] = [games, rollup];
   for (let asset = (await vault.assetCount()) - 1n; asset > 0n; asset--) tokens.add(await vault.tokenOf(asset));
-  const logged = await eventsSince(
-    session.provider,
-    deploymentFile.contracts.RevenueSplitter?.block ?? 0,
-    async (from, to) => [
-      ...(await splitter.queryFilter(splitter.filters.TokenAllowed(), from, to)).map(({ args }) => args.token),
-      ...(await channels.queryFilter(channels.filters.PayoutDeferred(account), from, to)).map(({ args }) => args.token),
-      ...(await vault.queryFilter(vault.filters.ItemsOwed(account), from, to)).map(({ args }) => args.id),
-    ],
+  for (const { event, args } of (deploymentFile.adminTxs ?? []).flatMap(({ events }) => events))
+    if (event === "TokenAllowed") tokens.add(String(args.token));
+  const [history, first] = [logHistoryOf(session.provider), firstBlockOf(deploymentFile, "RevenueSplitter")];
+  const from = all ? first : await history.blockBefore(RECENT_SECONDS, first);
+  const [deferred, itemsOwed] = [channels.interface.getEvent("PayoutDeferred"), vault.interface.getEvent("ItemsOwed")];
+  const address = [await channels.getAddress(), await vault.getAddress()];
+  const topics = [[deferred.topicHash, itemsOwed.topicHash], zeroPadValue(account, 32)];
+  const owed = await history.search({ address, topics }, { from });
+  const allowed = await history.search(
+    { address: await splitter.getAddress(), topics: [splitter.interface.getEvent("TokenAllowed").topicHash] },
+    { from: owed.from, to: owed.to },
   );
-  if (logged === undefined) {
-    session.say(
-      "The RPC endpoint does not serve logs, so only BNB, COS and layer 2 tokens were checked. Use --token to " +
-        "check another token.",
-    );
+  const tokenIn = (topic = ""): string => getAddress(dataSlice(topic, 12));
+  for (const { topics } of allowed.logs) tokens.add(tokenIn(topics[1]));
+  for (const { topics } of owed.logs) {
+    if (topics[0] === deferred.topicHash) tokens.add(tokenIn(topics[2]));
+    else items.add(BigInt(topics[2] as string));
   }
-  for (const each of logged ?? []) {
-    if (typeof each === "string") tokens.add(each);
-    else items.add(each);
-  }
+  const failed = [allowed, owed].find(({ failure }) => failure !== undefined);
+  const note = "Older payouts of items and uncommon tokens are not listed";
+  if (failed !== undefined) session.say(`${note}, because ${missingLogs(session, failed)}, or pass --token.`);
+  else if (from > first) session.say(`${note}, because only the last 30 days were searched. Add --all to find them.`);
   return { tokens: [...tokens], items: [...items] };
 }
 

@@ -5,10 +5,10 @@ import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { rehearse, submit } from "../transactions/submit";
-import { withCommonParams, type CommonArgs } from "../taskParams";
+import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 
-interface PayoutsArgs extends CommonArgs {
+interface PayoutsArgs extends HistoryArgs {
   readonly withdraw?: boolean;
   readonly token?: string;
   readonly to?: string;
@@ -16,6 +16,7 @@ interface PayoutsArgs extends CommonArgs {
 
 withCommonParams(task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"))
   .addFlag("withdraw", "Withdraw everything that is owed. Without this flag, --from can be any address")
+  .addFlag("all", "Search all logs since the deployment for items and uncommon tokens, instead of the last 30 days")
   .addOptionalParam(
     "token",
     "Check only this token, without reading logs: BNB, COS, the symbol of a QSC token, or an address",
@@ -29,7 +30,7 @@ withCommonParams(task("payouts", "Lists everything that the contracts owe an acc
     const payouts = await withExplainedErrors(session, async () => {
       const holdings =
         args.token === undefined
-          ? await findHoldings(session, deployment, account)
+          ? await findHoldings(session, deployment, { account, all: args.all === true })
           : { tokens: [await tokenAddress(session, args.token)], items: [] };
       return findPayouts(session, deployment, { ...holdings, account, to });
     });

@@ -1,4 +1,7 @@
 import { task } from "hardhat/config";
+import type { Provider } from "ethers";
+import { logHistoryOf } from "../../deploy/logHistory";
+import { GATEWAY_MESSAGING } from "../../protocol/abi/gatewayMessaging";
 import { decodeMessage } from "../../protocol/crosschain/message";
 import { findMessage } from "../../sdk/bridge/findMessage";
 import type { GatewayClient } from "../../sdk/bridge/gatewayClient";
@@ -9,6 +12,9 @@ import { parseChainId, parseMessageId } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openGateway, remoteGatewayOf, sourceGatewayOf } from "../openGateway";
+
+/** Number of the source chain's newest blocks that are searched for a message. */
+const SEARCHED_BLOCKS = 1_000_000n;
 
 interface RetryArgs extends CommonArgs {
   readonly id?: string;
@@ -63,9 +69,10 @@ async function messageOf(
   }
   const { id, transaction } = args;
   const sourceGateway = await sourceGatewayOf(gateway, id);
-  const packed = await onOtherChain(session, { key: "source", named: args.source, chainId }, (provider) =>
-    findMessage(provider, sourceGateway, id, transaction),
-  );
+  const packed = await onOtherChain(session, { key: "source", named: args.source, chainId }, async (provider) => {
+    const hash = transaction ?? (await findSending(provider, sourceGateway, id));
+    return hash === undefined ? undefined : findMessage(provider, sourceGateway, id, hash);
+  });
   if (packed !== undefined) return { chainId, packed };
   throw new TaskError(
     transaction === undefined
@@ -73,4 +80,15 @@ async function messageOf(
           "it with --transaction."
       : `Transaction ${transaction} did not send message ${id}. Check --transaction and --id.`,
   );
+}
+
+/** Returns the hash of the transaction that sent a message, if it is in the source chain's recent logs. */
+async function findSending(provider: Provider, gateway: string, id: string): Promise<string | undefined> {
+  const history = logHistoryOf(provider);
+  const to = await history.head();
+  const { logs } = await history.search(
+    { address: gateway, topics: [GATEWAY_MESSAGING.getEvent("MessageSent").topicHash, id] },
+    { from: to < SEARCHED_BLOCKS ? 0n : to - SEARCHED_BLOCKS + 1n, to, until: (page) => page.length > 0 },
+  );
+  return logs[0]?.transactionHash;
 }

@@ -7,7 +7,7 @@ import { interoperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { explain } from "../explain";
 import type { Session } from "../session";
-import { lostEndpoint } from "../signers/noResponse";
+import { lostEndpoint } from "../../deploy/rpcErrors";
 import { TaskError } from "../taskError";
 
 /** Gas limit for the simulation. This is the maximum per transaction under EIP-7825. */

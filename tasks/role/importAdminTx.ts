@@ -1,6 +1,6 @@
-import type { TransactionReceipt } from "ethers";
+import { toBeHex, type TransactionReceipt } from "ethers";
 import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
-import { eventsSince } from "../../deploy/eventLogs";
+import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
 import { fileDeploymentStore, type AdminTx, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { TaskError } from "../taskError";
@@ -42,7 +42,7 @@ export async function importAdminTxByHash(session: Session, hash: string): Promi
 
 /**
  * Returns the transaction that last executed a scheduled call, or undefined if the call was cancelled or expired.
- * Throws if the RPC endpoint does not serve logs.
+ * The search stops at the call's newest event. Throws if the RPC endpoint does not serve the logs that far back.
  */
 export async function findExecution(
   { provider, network }: Session,
@@ -50,11 +50,14 @@ export async function findExecution(
   manager: Manager,
   { operation, nonce }: { readonly operation: string; readonly nonce: bigint },
 ): Promise<string | undefined> {
-  const executed = manager.filters.OperationExecuted(operation, nonce);
-  const events = await eventsSince(provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
-    manager.queryFilter(executed, from, to),
+  const events = ["OperationExecuted", "OperationCanceled", "OperationScheduled"] as const;
+  const topics = events.map((event) => manager.interface.getEvent(event).topicHash);
+  const { logs } = await logHistoryOf(provider).search(
+    { address: await manager.getAddress(), topics: [topics, operation, toBeHex(nonce, 32)] },
+    { from: firstBlockOf(deploymentFile, "AccessManager"), until: (page) => page.length > 0 },
   );
-  if (events !== undefined) return events.at(-1)?.transactionHash;
+  const last = logs.at(-1);
+  if (last !== undefined) return last.topics[0] === topics[0] ? last.transactionHash : undefined;
   throw new TaskError(
     `This call was scheduled before, but the RPC endpoint of ${network} does not serve the logs that show whether ` +
       "it was executed. If it was, import its transaction with role:import-tx --transaction 0x…. Otherwise, add " +

@@ -1,13 +1,17 @@
 import { task } from "hardhat/config";
-import { eventsSince } from "../../deploy/eventLogs";
-import { grantsOf } from "../../deploy/roles/grants";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
+import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
+import type { ChainLog } from "../../runtime/ports";
 import { TaskError } from "../taskError";
-import { withExplainedErrors, openSession, type Session } from "../session";
+import { missingLogs, withExplainedErrors, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
-import { withCommonParams, type CommonArgs } from "../taskParams";
+import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { formatTime } from "../explain";
 import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
+import { longestDelay } from "./longestDelay";
+import { loadSchedule, saveSchedule, type ScheduledCall } from "./scheduleFile";
 
 /** A scheduled call that has not been executed, cancelled or expired. */
 export interface PendingCall {
@@ -17,49 +21,110 @@ export interface PendingCall {
   readonly expiresAt: bigint;
 }
 
+/** Number of blocks at the end of the previous search that are read again, in case they were reorganized. */
+const REORG_BLOCKS = 1_000n;
+
+const min = (one: bigint, other: bigint): bigint => (one < other ? one : other);
+const max = (one: bigint, other: bigint): bigint => (one > other ? one : other);
+
 withCommonParams(
   task("role:pending", "Lists the calls that role members have scheduled, and when each can be executed"),
-).setAction(async (args: CommonArgs, hre): Promise<readonly PendingCall[]> => {
-  const session = await openSession(hre, args);
-  const { accessManager: manager, deploymentFile } = await openDeployment(session);
-  const functions = await restrictedFunctions(deploymentFile, session.artifacts);
-  const events = await withExplainedErrors(session, () =>
-    eventsSince(session.provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
-      manager.queryFilter(manager.filters.OperationScheduled(), from, to),
-    ),
+)
+  .addFlag("all", "Search all logs since the deployment, to also find old calls that were scheduled for a later date")
+  .setAction(async (args: HistoryArgs, hre): Promise<readonly PendingCall[]> => {
+    const session = await openSession(hre, args);
+    const deployment = await openDeployment(session);
+    return withExplainedErrors(session, () => listPending(session, deployment, args.all === true));
+  });
+
+/**
+ * Prints the pending calls as they are found, newest first.
+ *
+ * A call that is scheduled as early as possible expires within the longest delay plus the expiry period, so the search
+ * covers that window. A role member can also choose any later date, and only the call's log reveals it. Each run
+ * therefore saves the pending calls, and the next run also searches every block since then.
+ */
+export async function listPending(session: Session, deployment: DeployedContracts, all: boolean) {
+  const { accessManager: manager, deploymentFile } = deployment;
+  const [history, first] = [logHistoryOf(session.provider), firstBlockOf(deploymentFile, "AccessManager")];
+  const [functions, to] = [await restrictedFunctions(deploymentFile, session.artifacts), await history.head()];
+  const window = await history.blockBefore(
+    (await longestDelay(session, deployment)) + (await manager.expiration()),
+    first,
   );
-  if (events === undefined) throw missingLogs(session);
-  const expiration = await manager.expiration();
-  const latest = new Map(events.map((event) => [event.args.operationId, event.args]));
+  const saved = await loadSchedule(session, deploymentFile);
+  const resumeAt = saved === undefined ? window : max(first, saved.to - REORG_BLOCKS);
+  const [seen, calls, pending] = [new Set<string>(), [] as ScheduledCall[], [] as PendingCall[]];
+  const show = async (call: ScheduledCall): Promise<void> => {
+    const operation = await manager.hashOperation(call.caller, call.target, call.data);
+    const readyAt = seen.has(operation) ? 0n : await manager.getSchedule(operation);
+    seen.add(operation);
+    if (readyAt === 0n) return;
+    calls.push(call);
+    pending.push(await print(session, deployment, functions, call, readyAt));
+  };
+  const until = async (logs: readonly ChainLog[]): Promise<boolean> => {
+    for (const log of [...logs].reverse()) {
+      const { caller, target, data } = COUNCIL_ACCESS_MANAGER.decodeEventLog("OperationScheduled", log);
+      await show({ caller, target, data });
+    }
+    return false;
+  };
+  const topics = [COUNCIL_ACCESS_MANAGER.getEvent("OperationScheduled").topicHash];
+  const from = all ? first : min(window, resumeAt);
+  const search = await history.search({ address: await manager.getAddress(), topics }, { from, to, until });
+  for (const call of saved?.calls ?? []) await show(call);
+
+  const since = saved !== undefined && search.from <= resumeAt ? min(saved.from, search.from) : search.from;
+  // If no block could be read, the next run resumes where the previous one ended.
+  const covered = saved !== undefined && search.from > to ? saved : { from: since, to };
+  await saveSchedule(session, deploymentFile, { ...covered, calls });
+  const time = await history.timeOf(since);
+  const start = `block ${since}${time === undefined ? "" : ` (${formatTime(time)})`}`;
+  if (since > (all ? first : window)) {
+    throw new TaskError(
+      `Found ${pending.length} scheduled, but the list is complete only for calls that were scheduled from ${start} ` +
+        `on. Older calls may still be pending, and ${missingLogs(session, search)}.`,
+    );
+  }
+  if (since > first) {
+    session.say(
+      `The list is complete for calls that were scheduled from ${start} on. An older call can be pending only if it ` +
+        "was scheduled for a later date than its delay requires. Run this once with --all to find such calls.",
+    );
+  }
+  const none = since > first ? "no scheduled call was found" : "nothing is scheduled";
+  session.say(pending.length === 0 ? none : `${pending.length} scheduled`);
+  return pending;
+}
+
+async function print(
+  session: Session,
+  { accessManager: manager, deploymentFile }: DeployedContracts,
+  functions: readonly RestrictedFunction[],
+  { caller, target, data }: ScheduledCall,
+  readyAt: bigint,
+): Promise<PendingCall> {
   const contracts = Object.entries(deploymentFile.contracts).map(([name, { address }]) => [name, address]);
   const names = [...Object.entries(deploymentFile.roleMembers ?? {}), ...contracts];
-  const pending: PendingCall[] = [];
-  for (const [operation, { caller, target, data }] of latest) {
-    const readyAt = await manager.getSchedule(operation);
-    if (readyAt === 0n) continue;
-    const call = { to: target, data };
-    const called = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
-    const known = called !== undefined && isCanonical(called, call) ? called : undefined;
-    const odd = called === undefined ? "" : ` (${called.contract}.${called.fragment.name}, ODDLY ENCODED)`;
-    const what = known === undefined ? `a call to ${target}${odd} with ${data}` : formatCall(known, call);
-    const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
-    const expiresAt = readyAt + expiration;
-    pending.push({ what, by: caller, readyAt, expiresAt });
-    session.say(what);
-    session.say(`  scheduled by ${by} ${caller}`);
-    session.say(`  can be executed from ${formatTime(readyAt)} until ${formatTime(expiresAt)}`);
-    const named =
-      known === undefined
-        ? `call ${await manager.getAddress()} with ${manager.interface.encodeFunctionData("cancel", [caller, target, data])}`
-        : `npx hardhat role:call --network ${session.network} --contract ${known.contract} --function ` +
-          `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
-    session.say(`  to cancel it: ${named}`);
-  }
-  // An RPC endpoint that has pruned its logs may return an empty list instead of an error.
-  if ((await grantsOf(manager, deploymentFile, session.provider)) === undefined) throw missingLogs(session);
-  session.say(pending.length === 0 ? "nothing is scheduled" : `${pending.length} scheduled`);
-  return pending;
-});
+  const call = { to: target, data };
+  const called = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
+  const known = called !== undefined && isCanonical(called, call) ? called : undefined;
+  const odd = called === undefined ? "" : ` (${called.contract}.${called.fragment.name}, ODDLY ENCODED)`;
+  const what = known === undefined ? `a call to ${target}${odd} with ${data}` : formatCall(known, call);
+  const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
+  const expiresAt = readyAt + (await manager.expiration());
+  session.say(what);
+  session.say(`  scheduled by ${by} ${caller}`);
+  session.say(`  can be executed from ${formatTime(readyAt)} until ${formatTime(expiresAt)}`);
+  const named =
+    known === undefined
+      ? `call ${await manager.getAddress()} with ${manager.interface.encodeFunctionData("cancel", [caller, target, data])}`
+      : `npx hardhat role:call --network ${session.network} --contract ${known.contract} --function ` +
+        `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
+  session.say(`  to cancel it: ${named}`);
+  return { what, by: caller, readyAt, expiresAt };
+}
 
 /**
  * Returns true if decoding and re-encoding the arguments gives the same calldata. This matters because the access
@@ -71,11 +136,4 @@ function isCanonical(called: RestrictedFunction, call: Call): boolean {
   } catch {
     return false;
   }
-}
-
-function missingLogs({ network }: Session): TaskError {
-  return new TaskError(
-    `Cannot list the scheduled calls because the RPC endpoint of ${network} does not serve all logs since the ` +
-      "deployment. Configure another RPC URL (see .env.example).",
-  );
 }

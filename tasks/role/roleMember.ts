@@ -58,10 +58,12 @@ export async function findRoleMember(
   };
   const known = await among(knownAccounts(session, deploymentFile, sender));
   if (known !== undefined) return known;
-  const granted = await grantsOf(manager, deploymentFile, session.provider);
-  const found = await among((granted ?? []).filter(([id]) => id === role).map(([, account]) => account));
+  let found: RoleMember | undefined;
+  const { isComplete } = await grantsOf(deploymentFile, session.provider, async (grants) => {
+    found = await among(grants.filter(([id]) => id === role).map(([, account]) => account));
+    return found !== undefined;
+  });
   if (found !== undefined) return found;
-  const where =
-    granted === undefined ? ". The RPC endpoint does not serve logs, so specify the role member with --from" : "";
+  const where = isComplete ? "" : ". The RPC endpoint does not serve all logs, so specify the role member with --from";
   throw new TaskError(`No known account has the role ${roleName(role)}${where}.`);
 }

@@ -1,6 +1,7 @@
 import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type TransactionLike } from "ethers";
 import { TaskError } from "../taskError";
-import { NoWalletResponseError, lostEndpoint } from "./noResponse";
+import { NoWalletResponseError } from "./noResponse";
+import { lostEndpoint } from "../../deploy/rpcErrors";
 
 /** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;

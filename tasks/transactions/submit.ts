@@ -1,11 +1,13 @@
 import { formatEther, type BaseContract, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
 import { priceOf } from "../../deploy/transactions/gasPrice";
+import { TransactionRejected, sendOnce } from "../../deploy/transactions/sendOnce";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
-import { NoWalletResponseError, lostEndpoint } from "../signers/noResponse";
+import { NoWalletResponseError } from "../signers/noResponse";
+import { lostEndpoint } from "../../deploy/rpcErrors";
 
 export interface Call {
   readonly to: string;
@@ -17,6 +19,9 @@ export interface Call {
   /** A lower bound for the estimated gas limit, for calls that may need more gas by the time they are mined. */
   readonly minGasLimit?: bigint;
 }
+
+const LIVE_POLL_MS = 500;
+const LOCAL_POLL_MS = 20;
 
 /** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
 const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
@@ -41,7 +46,9 @@ export async function submit(session: Session, what: string, call: Call): Promis
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const receipt = await onceOnly(what, nonce, async () => {
-      const sent = await signer.sendTransaction({ ...requestOf(call), ...fees, gasLimit, nonce });
+      const onRetry = (reason: string): void => session.say(`  not accepted yet (${reason}), so sending it again`);
+      const options = { signer, provider: session.provider, pollMs: session.live ? LIVE_POLL_MS : LOCAL_POLL_MS };
+      const sent = await sendOnce({ ...options, onRetry }, { ...requestOf(call), ...fees, gasLimit, nonce });
       return sent.wait();
     });
     if (receipt === null) throw new TaskError("The transaction was not mined.");
@@ -82,6 +89,7 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
   try {
     return await send();
   } catch (error) {
+    if (error instanceof TransactionRejected && error.kind !== "insufficientFunds") throw rejected(what, nonce, error);
     const reason = error instanceof NoWalletResponseError ? error.message : lostEndpoint(error);
     if (reason === undefined) throw error;
     throw new TaskError(
@@ -90,6 +98,17 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
       error,
     );
   }
+}
+
+function rejected(what: string, nonce: number, error: TransactionRejected): TaskError {
+  const retry = `run this command again with --nonce ${nonce}, which ensures that it is mined only once.`;
+  const advice =
+    error.kind === "nonceUsed"
+      ? `Another transaction has the nonce ${nonce}. Check the account's transactions before you run this command again.`
+      : error.kind === "underpriced"
+        ? `Set GAS_PRICE to a higher price in gwei, and ${retry}`
+        : `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;
+  return new TaskError(`The RPC endpoint rejected the transaction (${error.message}): ${what}. ${advice}`, error);
 }
 
 async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {

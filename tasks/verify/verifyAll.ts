@@ -16,14 +16,14 @@ withPublishParams(
   const { provider, say } = session;
   return publish(session, args, async () => {
     const { deploymentFile, qscFactory } = await openDeployment(session);
-    const created = await tokenCreations(qscFactory, deploymentFile, provider);
-    if (created === undefined) {
+    const { created, missing } = await tokenCreations(qscFactory, deploymentFile, provider);
+    if (missing > 0) {
       say(
-        "Tokens were skipped because the RPC endpoint does not serve the factory's logs. Run verify:token with " +
-          "each token's creation transaction.",
+        `Tokens were skipped (${missing}) because the RPC endpoint does not serve the factory's logs. Run ` +
+          "verify:token with each token's creation transaction.",
       );
     }
-    const tokens = (created ?? []).map((creation) => tokenSubject(qscFactory, provider, creation));
+    const tokens = created.map((creation) => tokenSubject(qscFactory, provider, creation));
     return [...subjectsOf(deploymentFile), ...(await Promise.all(tokens))];
   });
 });

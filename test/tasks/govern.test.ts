@@ -63,7 +63,8 @@ describe("The tasks of governance", () => {
     expect(await errorMessageOf(propose("Marketplace.setFee(9999)"))).to.contain("Fee out of range");
     expect(await errorMessageOf(propose("Marketplace.setFee(1); Marketplace.setFee(1)"))).to.contain("twice");
 
-    const proposal = (await propose("Marketplace.setFee(300)")).slice(0, 12);
+    const fullId = await propose("Marketplace.setFee(300)");
+    const proposal = fullId.slice(0, 12);
     expect(await errorMessageOf(ask("govern:vote", HOLDER, { proposal, choice: "for" }))).to.contain("is pending");
     await time.increase(DELAY);
     expect(await ask("govern:vote", HOLDER, { proposal, choice: "against" })).to.equal(parseEther("20000"));
@@ -73,6 +74,13 @@ describe("The tasks of governance", () => {
     expect(await fixture.deployment.games!.marketplace.feeBps()).to.equal(300);
     expect(await differences(fixture)).to.deep.equal([]);
     expect(await ask("govern:show", HOLDER, {})).to.deep.equal(["executed"]);
+
+    // Once a proposal is too old to be live, it is found only by its full ID or in all logs.
+    await time.increase(60 * 86_400);
+    expect(await ask("govern:show", HOLDER, {})).to.deep.equal([]);
+    expect(await ask("govern:show", HOLDER, { all: true })).to.deep.equal(["executed"]);
+    expect(await errorMessageOf(ask("govern:show", HOLDER, { proposal }))).to.contain("--all");
+    expect(await ask("govern:execute", HOLDER, { proposal: fullId })).to.equal("executed");
   });
 
   it("execute no part of a hand-over while another part is not scheduled", async () => {

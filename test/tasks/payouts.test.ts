@@ -37,6 +37,13 @@ describe("payouts", () => {
     expect(await amounts({ from: to })).to.deep.equal([]);
   });
 
+  it("finds a token that only old logs name if it is asked to search all logs", async () => {
+    const { amounts } = await loadFixture(owing);
+    await time.increase(31 * 86_400);
+    expect(await amounts()).to.deep.equal([5n, 7n]);
+    expect(await amounts({ all: true })).to.deep.equal([5n, 3n, 7n, 70n]);
+  });
+
   it("withdraws all of it", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     await amounts({ withdraw: true, to });

@@ -3,14 +3,17 @@ import { join } from "node:path";
 import { loadFixture, mine, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { concat, dataLength, dataSlice, id } from "ethers";
-import { ethers } from "hardhat";
+import hre, { ethers } from "hardhat";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest, type Header, type Target } from "../../protocol/crosschain/header";
 import { createLog } from "../../runtime/log/log";
+import { openSession } from "../../tasks/session";
+import { LaneHistory } from "../../tasks/validator/slashing/laneHistory";
 import { RemoteChain, proveQuorum, sendBurst, signDigest, signRotation } from "../support/contracts/crosschain";
 import { OFFENCE } from "../support/contracts/validators";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { intercepting } from "../support/endpoints/intercepting";
 import { Layer2, bodyOf, commitmentOf } from "../support/layer2/rollup";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -138,6 +141,36 @@ describe("validator:slash", () => {
       ]);
     });
   }
+
+  it("builds both proofs from the gateway's checkpoints if the lane's first logs are pruned", async () => {
+    const { gateway, remote, deployment } = lane;
+    const prunedUpTo = await ethers.provider.getBlockNumber();
+    const deliver = async (count: number) => {
+      await sendBurst(gateway, count);
+      const from = BigInt(remote.messages.length + 1);
+      for (let sent = 0; sent < count; sent++)
+        remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+      await gateway.deliver(encodeDelivery(remote.delivery(attesters(), { from })), { gasLimit: 16_000_000 });
+      return gateway.laneState(REMOTE_CHAIN);
+    };
+    await deliver(128);
+    const { outSeq, outAcc, inSeq, resAcc } = await deliver(128);
+    await deliver(1);
+    const session = await openSession(hre, { deployment: lane.file });
+    // The acknowledgments are continued from message 256, whose batch is the last but one before `prunedUpTo`.
+    const provider = intercepting(ethers.provider, (method, [filter]) => {
+      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < prunedUpTo - 2)
+        throw new Error("pruned history unavailable");
+    });
+    const ends = { sourceChainId: 31_337n, sourceGateway: await gateway.getAddress() };
+    const history = new LaneHistory({ ...session, provider }, deployment, {
+      ...ends,
+      ...{ targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY },
+    });
+    expect((await history.head(outSeq))?.acc).to.equal(outAcc);
+    expect((await history.result(inSeq))?.resAcc).to.equal(resAcc);
+    await errorMessageOf(history.head(2n));
+  });
 
   it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
     const [{ target }, header] = [lane.remote, lane.remote.header()];

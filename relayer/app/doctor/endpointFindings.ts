@@ -2,8 +2,8 @@ import { laneSlots } from "../../../protocol/crosschain/laneStorage";
 import { isLocalChain } from "../../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../config/config";
 import { LANE_TOPICS } from "../../cassini/gatewayLogs";
-import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
+import { LogPager } from "../../../runtime/chain/logs/logPager";
 import { fail, find, type Finding } from "./finding";
 
 /** Largest accepted difference between this clock and a block's timestamp, in seconds. */
@@ -91,19 +91,14 @@ export function endpointFindings(
     ),
     find(
       subject,
-      `serves logs of ${chain.logRange} blocks`,
-      `Lower logRange or use another RPC endpoint.`,
+      "serves logs",
+      "Use an RPC endpoint that supports eth_getLogs. If the request timed out, lower logRange.",
       async () => {
         const to = BigInt((await blockAt(rpc, chain.finality, signal)).number);
-        const from = to >= BigInt(chain.logRange) ? to - BigInt(chain.logRange) + 1n : 0n;
-        const range = {
-          address: chain.gateway,
-          topics: LANE_TOPICS,
-          fromBlock: toQuantity(from),
-          toBlock: toQuantity(to),
-        };
-        const logs = await rpc.request("eth_getLogs", [range], signal);
-        return Array.isArray(logs) ? `${logs.length} logs` : fail("eth_getLogs did not return a list");
+        const pager = new LogPager({ ask: (...request) => rpc.request(...request), failed: fail }, chain.logRange);
+        const filter = { address: chain.gateway, topics: LANE_TOPICS };
+        const { logs, from } = await pager.page(filter, { from: 0n, to }, "newest first", signal);
+        return `${logs.length} logs in a request for ${to - from + 1n} blocks`;
       },
     ),
     find(

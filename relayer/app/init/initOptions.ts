@@ -23,6 +23,9 @@ export const withInitOptions = (command: Command, port: number): Command =>
   command
     .description("generate keys and a configuration file, and print the next steps")
     .requiredOption("--network <name>", "network name: bsc or bscTestnet")
-    .requiredOption("--rpc <urls...>", "RPC URLs of the network, which must support eth_getProof and eth_getLogs")
+    .requiredOption(
+      "--rpc <urls...>",
+      "RPC URLs from two or more providers, which must support eth_getProof and eth_getLogs",
+    )
     .option("--port <number>", "local port to listen on", parsePort, port)
     .option("--deployment <path>", "path of the deployment file (default: deploy/deployments/<network>.json)");

@@ -11,6 +11,7 @@ import { ChainAccess } from "../chainAccess";
 import { codeFinding } from "../doctor/contractFindings";
 import { chainIdFinding } from "../doctor/endpointFindings";
 import type { Finding } from "../doctor/finding";
+import { providerWarnings } from "../doctor/providerWarnings";
 import { candidateBlock, type CandidateBlock } from "../doctor/trustedBlockFinding";
 import { parseConfig } from "../loadConfig";
 import { RESERVE_GAS } from "../monitor";
@@ -120,6 +121,7 @@ export async function initialize(
   return [
     `Wrote ${config}. Back up ${shown(keys)}, and store the passwords separately from the keystores. Next steps:`,
     ...all.map((step, index) => `${index + 1}. ${step.replaceAll("\n", "\n     ")}`),
+    ...providerWarnings([chain]),
   ];
 }
 

@@ -1,9 +1,19 @@
 import { orAborted, within } from "../../async/abort";
 import { currentPoll } from "../../async/polls";
-import type { Clock, VerifiedBlock } from "../../ports";
+import type { ChainLog, Clock, LogFilter, VerifiedBlock } from "../../ports";
 import type { EndpointPool } from "../endpoints/endpointPool";
-import { list, toQuantity } from "../endpoints/quantity";
 import type { FinalBlocks } from "./finalBlocks";
+
+/** Reads the logs from a block to the latest one, starting with the endpoint at index `turn`. */
+interface LatestLogs {
+  latest(
+    filter: LogFilter,
+    from: bigint,
+    maxBytes: number,
+    signal: AbortSignal,
+    turn: number,
+  ): Promise<readonly ChainLog[]>;
+}
 
 export interface PollingOptions {
   readonly pollMs: number;
@@ -60,6 +70,7 @@ export class HeadReader {
   constructor(
     private readonly final: Pick<FinalBlocks, "newest">,
     private readonly pool: EndpointPool,
+    private readonly logs: LatestLogs,
     private readonly options: PollingOptions,
     private readonly isVoted: boolean,
   ) {
@@ -145,12 +156,6 @@ export class HeadReader {
     const address = this.options.contracts();
     // A filter without addresses would match all logs.
     if (address.length === 0) return false;
-    const filter = { address, fromBlock: toQuantity(from), toBlock: "latest" };
-    return this.pool.first(
-      async (endpoint, abort) =>
-        list(await endpoint.ask("eth_getLogs", [filter], abort, HINT_BYTES), "logs").length > 0,
-      signal,
-      this.hints++,
-    );
+    return (await this.logs.latest({ address, topics: [] }, from, HINT_BYTES, signal, this.hints++)).length > 0;
   }
 }

@@ -1,8 +1,6 @@
-import { ResponseTooLargeError } from "../../http/httpRequest";
 import { RelayerError } from "../../errors";
 import type { ChainLog, LogFilter } from "../../ports";
 import { bytes, fields, list, quantity } from "../endpoints/quantity";
-import { RpcError } from "../endpoints/rpc";
 
 /**
  * Parses an `eth_getLogs` response.
@@ -62,30 +60,4 @@ export function sortLogs(logs: readonly ChainLog[]): readonly ChainLog[] {
   return [...unique.values()].sort((a, b) =>
     a.blockNumber === b.blockNumber ? a.logIndex - b.logIndex : a.blockNumber < b.blockNumber ? -1 : 1,
   );
-}
-
-/** Matches the error messages of rate limits, which a smaller block range would not avoid. */
-const TOO_OFTEN = /rate.?limit|request (rate|count)|too many requests|per second|capacity/i;
-const TOO_MUCH = /range|limit|exceed|too (many|large|wide|big)|more than|response size|time.?out|timed out/i;
-/** HTTP statuses, and timeouts, that may mean an overloaded endpoint or a range that is too large. */
-const BUSY_OR_TOO_MUCH: ReadonlySet<unknown> = new Set([500, 502, 503, 504, "timeout"]);
-
-/**
- * Classifies why an endpoint did not return logs for a block range. Error messages differ between node implementations.
- * - `size`: the range is too large, and a smaller one will succeed.
- * - `size or load`: a smaller range may succeed, or another endpoint may serve the full range.
- * - `load`: the endpoint is rate limited or overloaded, and the same range will succeed later.
- * - `other`: a smaller range will not help.
- */
-export function rejectionOf(error: unknown): "size" | "size or load" | "load" | "other" {
-  if (error instanceof ResponseTooLargeError) return "size";
-  if (error instanceof RpcError) {
-    if (error.code === 429 || TOO_OFTEN.test(error.message)) return "load";
-    return error.code === -32005 || TOO_MUCH.test(error.message) ? "size" : "other";
-  }
-  if (!(error instanceof RelayerError)) return "other";
-  const { status } = error.context;
-  if (status === 413) return "size";
-  if (status === 429) return "load";
-  return BUSY_OR_TOO_MUCH.has(status) ? "size or load" : "other";
 }

@@ -1,61 +1,72 @@
-import { LRUCache } from "lru-cache";
 import { RelayerError, describeError } from "../../errors";
 import type { ChainLog, LogFilter, LogPage } from "../../ports";
 import type { VerifiedHeader } from "../finality/verifyHeader";
 import { endpointHeader } from "../finality/endpointHeader";
 import { NoResponseError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
-import { parseLogs, rejectionOf, sortLogs, valuesOf } from "./logQuery";
+import { LogPager, PAGE_BYTES } from "./logPager";
+import { parseLogs, sortLogs, valuesOf } from "./logQuery";
+import { rejectionOf } from "./logRejection";
 import { bloomAdmits } from "./logsBloom";
-import { receiptLogs } from "./receiptLogs";
+import { isPruned } from "./prunedLogs";
 import { toQuantity } from "../endpoints/quantity";
 import { RpcError } from "../endpoints/rpc";
 
 export type LogQuery = LogFilter & { readonly from: bigint; readonly to: bigint; readonly attempt: number };
 
-/**
- * Maximum size of an `eth_getLogs` response in bytes. If it is exceeded, the block range is halved. This limit does not
- * apply to requests for a single block.
- */
-const PAGE_BYTES = 4 * 1024 * 1024;
 /** Number of blocks per page when no endpoint supports range queries. Their headers are requested concurrently. */
 const BLOCKS_BY_HASH = 8n;
 /**
- * Number of consecutive successful responses after which a reduced block range is doubled again. Some endpoints return
- * the same error for overload as for a range that is too large, so a reduction cannot be permanent. If the range really
- * was the cause, only about one request in this many fails.
+ * The age in blocks from which an endpoint may have pruned logs. BSC's node keeps at least 90,000 blocks. A check for
+ * pruning also stays valid for this many later blocks.
  */
-const SUCCESSES_TO_WIDEN = 8;
-/** Maximum number of rejected single-block requests that are remembered. */
-const MAX_REJECTED = 256;
+const PRUNABLE_BLOCKS = 80_000n;
 
-/** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
+/** Reads logs of final blocks page by page, from several endpoints that have different limits and may omit logs. */
 export class LogReader {
-  /** The reduced block range of each endpoint, and the number of successful responses since the range last changed. */
-  private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly responses: number }>();
-  private readonly rejected = new LRUCache<string, true>({ max: MAX_REJECTED });
+  private readonly pagers = new Map<Endpoint, LogPager>();
+  /** The block at which each endpoint was last shown to have logs. */
+  private readonly kept = new Map<Endpoint, bigint>();
 
   constructor(
     private readonly pool: EndpointPool,
     /** Maximum number of blocks per `eth_getLogs` request. */
     private readonly range: number,
-    /** Returns a final header according to a quorum of endpoints. */
-    private readonly header: (number: bigint, signal: AbortSignal) => Promise<VerifiedHeader>,
+    /** Returns a final header according to a quorum of endpoints. Without it, logs are never read by block hash. */
+    private readonly header?: (number: bigint, signal: AbortSignal) => Promise<VerifiedHeader>,
   ) {}
 
   /**
    * Reads the logs of as many blocks as an endpoint serves in one response.
    *
-   * If every endpoint returns a JSON-RPC error even for a single block, this falls back to querying blocks by hash. If
-   * an endpoint rejects the same block as too large a second time, the block's logs are read from its receipts, because
-   * anyone can fill a block with logs.
+   * If every endpoint returns a JSON-RPC error even for a single block, this falls back to querying blocks by hash.
+   * @param final The newest final block. An endpoint must show that it has not pruned blocks that are much older.
    */
-  async page(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+  async page(query: LogQuery, signal: AbortSignal, final = 0n): Promise<LogPage> {
+    const read = async (endpoint: Endpoint, abort: AbortSignal): Promise<LogPage> => {
+      if (final - query.from > PRUNABLE_BLOCKS) await this.requireKept(endpoint, query.from, final, abort);
+      return this.byRange(endpoint, query, abort);
+    };
     try {
-      return await this.ask((endpoint, abort) => this.byRange(endpoint, query, abort), query, signal);
+      return await this.ask(read, query, signal);
     } catch (error) {
-      if (!servesNoRange(error)) throw error;
-      return this.byHash(query, signal);
+      if (this.header === undefined || !servesNoRange(error)) throw error;
+      const end = query.from + BLOCKS_BY_HASH - 1n;
+      return this.byHash(query, await this.header(end < query.to ? end : query.to, signal), signal);
     }
+  }
+
+  /**
+   * Reads the logs from block `from` to the latest block, from any one endpoint. They are not final, so use them only
+   * as a hint.
+   * @param maxBytes The maximum size of a response.
+   * @param turn The index of the endpoint to ask first.
+   */
+  latest(filter: LogFilter, from: bigint, maxBytes: number, signal: AbortSignal, turn = 0) {
+    return this.pool.first(
+      (endpoint, abort) => this.pagerOf(endpoint).latest(filter, from, maxBytes, abort),
+      signal,
+      turn,
+    );
   }
 
   /**
@@ -70,61 +81,38 @@ export class LogReader {
     return attempt === 0 ? this.pool.first(operation, signal) : this.pool.only(operation, signal, attempt);
   }
 
+  private pagerOf(endpoint: Endpoint): LogPager {
+    const pager = this.pagers.get(endpoint) ?? new LogPager(endpoint, this.range);
+    this.pagers.set(endpoint, pager);
+    return pager;
+  }
+
   private async byRange(endpoint: Endpoint, query: LogQuery, signal: AbortSignal): Promise<LogPage> {
-    const { address, topics, from } = query;
-    for (;;) {
-      const end = from + (this.narrowed.get(endpoint)?.range ?? BigInt(this.range)) - 1n;
-      const to = end < query.to ? end : query.to;
-      const blocks = to - from + 1n;
-      try {
-        const filter = { address, topics, fromBlock: toQuantity(from), toBlock: toQuantity(to) };
-        const response = await endpoint.ask("eth_getLogs", [filter], signal, blocks === 1n ? undefined : PAGE_BYTES);
-        const logs = sortLogs(checkedLogs(endpoint, response, query, from, to));
-        this.widen(endpoint);
-        return { logs, to };
-      } catch (error) {
-        const rejection = rejectionOf(error);
-        if (rejection === "load" && error instanceof RpcError) throw overloaded(endpoint, error);
-        if (rejection === "load" || rejection === "other") throw error;
-        if (blocks === 1n) {
-          if (!this.isRejectedAgain(endpoint, query)) throw error;
-          const response = await receiptLogs(endpoint, query, from, signal);
-          return { logs: sortLogs(checkedLogs(endpoint, response, query, from, to)), to };
-        }
-        this.narrowed.set(endpoint, { range: blocks / 2n, responses: 0 });
-        if (rejection === "size or load") throw error;
-      }
+    try {
+      const { logs, to } = await this.pagerOf(endpoint).page(query, query, "oldest first", signal);
+      return { logs, to };
+    } catch (error) {
+      throw error instanceof RpcError && rejectionOf(error) === "rate limit" ? overloaded(endpoint, error) : error;
     }
   }
 
-  /**
-   * Records that an endpoint rejected a single-block query, and returns true if it has done so before. A first
-   * rejection may be due to overload, or may mean that the endpoint only serves logs by block hash.
-   */
-  private isRejectedAgain(endpoint: Endpoint, { address, topics, from }: LogQuery): boolean {
-    const request = JSON.stringify([endpoint.name, `${from}`, address, topics]);
-    const isKnown = this.rejected.has(request);
-    this.rejected.set(request, true);
-    return isKnown;
-  }
-
-  private widen(endpoint: Endpoint): void {
-    const narrowed = this.narrowed.get(endpoint);
-    if (narrowed === undefined) return;
-    const { range, responses } = narrowed;
-    if (responses + 1 < SUCCESSES_TO_WIDEN) this.narrowed.set(endpoint, { range, responses: responses + 1 });
-    else if (range * 2n < BigInt(this.range)) this.narrowed.set(endpoint, { range: range * 2n, responses: 0 });
-    else this.narrowed.delete(endpoint);
+  /** Throws `LOGS_INCOMPLETE` if the endpoint has pruned a block, because it might then return an empty list. */
+  private async requireKept(endpoint: Endpoint, block: bigint, final: bigint, signal: AbortSignal): Promise<void> {
+    const kept = this.kept.get(endpoint);
+    if (kept !== undefined && kept <= block && block < kept + PRUNABLE_BLOCKS) return;
+    if (await isPruned((method, params) => endpoint.ask(method, params, signal), block, final)) {
+      const message = `the node has pruned the logs of block ${block}. Add an RPC endpoint that keeps older logs.`;
+      throw new RelayerError("LOGS_INCOMPLETE", message, { retriable: true, alert: true, context: { block } });
+    }
+    this.kept.set(endpoint, block);
   }
 
   /**
    * Reads logs by block hash, for blocks whose bloom filter matches. The hashes form a chain up to a block that a
    * quorum agreed on, so a single endpoint is enough for the earlier headers.
    */
-  private async byHash(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+  private async byHash(query: LogQuery, last: VerifiedHeader, signal: AbortSignal): Promise<LogPage> {
     const { address, topics, from } = query;
-    const end = from + BLOCKS_BY_HASH - 1n;
-    const last = await this.header(end < query.to ? end : query.to, signal);
     const headers = await this.pool.first((endpoint, abort) => chainBelow(endpoint, last, from, abort), signal);
     const logs: ChainLog[] = [];
     let size = 0;
@@ -133,7 +121,7 @@ export class LogReader {
       const found = await this.ask(
         async (endpoint, abort) => {
           const response = await endpoint.ask("eth_getLogs", [{ address, topics, blockHash: hash }], abort);
-          return sortLogs(checkedLogs(endpoint, response, query, number, number, hash));
+          return sortLogs(checkedLogs(endpoint, response, query, number, hash));
         },
         query,
         signal,
@@ -151,7 +139,7 @@ function servesNoRange(error: unknown): boolean {
   return error instanceof NoResponseError && error.errors.every(({ cause }) => cause instanceof RpcError);
 }
 
-/** Treats a rate-limited endpoint as unavailable, so that the range is not reduced. */
+/** Treats a rate-limited endpoint as unavailable, so that its logs are not requested by block hash instead. */
 function overloaded(endpoint: Endpoint, cause: RpcError): RelayerError {
   return new RelayerError("ENDPOINT_UNAVAILABLE", cause.message, {
     retriable: true,
@@ -199,13 +187,12 @@ function checkedLogs(
   endpoint: Endpoint,
   response: unknown,
   filter: LogFilter,
-  from: bigint,
-  to: bigint,
-  blockHash?: string,
+  block: bigint,
+  blockHash: string,
 ): readonly ChainLog[] {
   try {
-    const logs = parseLogs(response, filter, from, to);
-    const stray = logs.find((log) => blockHash !== undefined && log.blockHash !== blockHash);
+    const logs = parseLogs(response, filter, block, block);
+    const stray = logs.find((log) => log.blockHash !== blockHash);
     if (stray === undefined) return logs;
     throw new RelayerError(
       "LOGS_INCOMPLETE",

@@ -5,7 +5,8 @@ import type { LogFilter } from "../../ports";
 import type { Endpoint } from "../endpoints/endpointPool";
 import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
 import { BLOCK_BYTES } from "../endpoints/rpc";
-import { filteredFields, matches, rejectionOf } from "./logQuery";
+import { filteredFields, matches } from "./logQuery";
+import { rejectionOf } from "./logRejection";
 
 /**
  * Timeout for reading one block's receipts. It is needed because the endpoint controls how many transactions it
@@ -25,7 +26,7 @@ const PAUSE_MS = 500;
  * block can hold.
  */
 export function receiptLogs(
-  endpoint: Endpoint,
+  endpoint: Pick<Endpoint, "ask">,
   filter: LogFilter,
   block: bigint,
   signal: AbortSignal,
@@ -45,7 +46,11 @@ export function receiptLogs(
   });
 }
 
-async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSignal): AsyncGenerator<unknown> {
+async function* receiptsOf(
+  endpoint: Pick<Endpoint, "ask">,
+  block: string,
+  signal: AbortSignal,
+): AsyncGenerator<unknown> {
   // The method may be unsupported, its response may be too large, or a pruned node may return an empty list.
   const all = await endpoint.ask("eth_getBlockReceipts", [block], signal).catch(() => undefined);
   if (Array.isArray(all) && all.length > 0) return yield* all;
@@ -54,7 +59,7 @@ async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSigna
       try {
         return await endpoint.ask(method, params, signal);
       } catch (error) {
-        if (rejectionOf(error) !== "load") throw error;
+        if (rejectionOf(error) !== "rate limit") throw error;
         await delay(PAUSE_MS, undefined, { signal });
       }
     }

@@ -4,8 +4,7 @@ import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import type { WholeMessage } from "../../../protocol/api/indexerApi";
 import type { ChainLog, Clock, LogPage, VerifiedBlock } from "../../../runtime/ports";
-import { parseLogs, sortLogs } from "../../../runtime/chain/logs/logQuery";
-import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
+import { sortLogs } from "../../../runtime/chain/logs/logQuery";
 import { SwapRouter } from "../../../sdk/chain/swapRouter";
 import { logsUpTo, type ChainSource } from "../chainSource";
 import { Changes } from "../changes";
@@ -18,8 +17,6 @@ import { chunksOf, type IndexerStore } from "../indexerStore";
 import { messageOf } from "../handlers/laneHandlers";
 import { EAS_TOPICS } from "../apps/eas/easHandlers";
 
-/** Maximum number of contract addresses in one `eth_getLogs` request. Nodes reject more than 1,000. */
-const ADDRESSES_AT_ONCE = 500;
 const HEADERS_AT_ONCE = 16;
 const MAX_SEEN = 100;
 const NAME_CHARACTERS = 64;
@@ -74,12 +71,7 @@ export class ChainFollower {
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
     const from = BigInt(cursor.block);
     try {
-      const response = await this.chain.ask(
-        "eth_getLogs",
-        [{ ...filter, fromBlock: toQuantity(from), toBlock: "latest" }],
-        signal,
-      );
-      const logs = parseLogs(response, filter, from, 2n ** 53n).filter(({ blockNumber }) => blockNumber > from);
+      const logs = (await this.chain.latestLogs(filter, from, signal)).filter(({ blockNumber }) => blockNumber > from);
       this.seen = logs
         .slice(-MAX_SEEN)
         .reverse()
@@ -180,11 +172,10 @@ export class ChainFollower {
     from: bigint,
     signal: AbortSignal,
   ): Promise<LogPage> {
-    for (const some of chunksOf(addresses, ADDRESSES_AT_ONCE)) {
-      const { logs, to } = await this.chain.logs(some, from, page.to, signal);
-      page = { logs: sortLogs([...logsUpTo(page.logs, to), ...logs]), to };
-    }
-    return page;
+    // A filter without addresses would match all logs.
+    if (addresses.length === 0) return page;
+    const { logs, to } = await this.chain.logs(addresses, from, page.to, signal);
+    return { logs: sortLogs([...logsUpTo(page.logs, to), ...logs]), to };
   }
 
   /** Adds `Swapped` events to a page, and registers the swap router in `names`. */

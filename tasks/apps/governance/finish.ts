@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { eventsSince } from "../../../deploy/eventLogs";
+import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
 import type { ProposalState } from "../../../protocol/apps/governance/proposal";
 import { importAdminTxByHash } from "../../role/importAdminTx";
 import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
@@ -53,11 +53,18 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
     });
 }
 
-async function executionOf({ provider }: Session, { governor }: Governed, { id, block }: Proposal): Promise<string> {
-  const events = await eventsSince(provider, block, (from, to) =>
-    governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
+/** Finds the transaction that executed a proposal, in the time between the end of its delay and its expiry. */
+async function executionOf({ provider }: Session, governed: Governed, { id }: Proposal): Promise<string> {
+  const { governor, accessManager, deploymentFile } = governed;
+  const [history, eta] = [logHistoryOf(provider), await governor.proposalEta(id)];
+  const { from } = await history.blockAt(eta, firstBlockOf(deploymentFile, "StakeGovernor"));
+  const to = (await history.blockAt(eta + (await accessManager.expiration()), from)).to - 1n;
+  const isExecution = ({ data }: { readonly data: string }): boolean => BigInt(data) === id;
+  const { logs } = await history.search(
+    { address: await governor.getAddress(), topics: [governor.interface.getEvent("ProposalExecuted").topicHash] },
+    { from, to, until: (page) => page.some(isExecution) },
   );
-  const found = events?.find(({ args }) => args.proposalId === id);
+  const found = logs.find(isExecution);
   if (found === undefined)
     throw new TaskError(
       "The proposal was already executed, but its transaction was not found in the logs. Import it with " +

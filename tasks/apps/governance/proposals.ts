@@ -1,23 +1,32 @@
-import type { FunctionFragment } from "ethers";
+import { MaxUint256, type FunctionFragment } from "ethers";
 import { interfaceOf, type ContractName, type ContractTypes } from "../../../deploy/contracts";
-import { eventsSince } from "../../../deploy/eventLogs";
+import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
-import { descriptionText, type ProposalCall } from "../../../protocol/apps/governance/proposal";
+import { contentOf, descriptionText, type ProposalCall } from "../../../protocol/apps/governance/proposal";
+import type { LogSearch, SearchOptions } from "../../../runtime/chain/logs/logHistory";
 import type { ChainReader } from "../../../sdk/chain/boundContract";
 import { GovernanceClient } from "../../../sdk/governance/governanceClient";
 import { addressesOf, openDeployment } from "../../openDeployment";
 import { formatCall } from "../../role/functions";
-import { withExplainedErrors, type Session } from "../../session";
+import { longestDelay } from "../../role/longestDelay";
+import { missingLogs, withExplainedErrors, type Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
+
+/**
+ * Number of leading digits of a proposal ID that the list shows. It is large enough that an attacker cannot find
+ * another ID with the same prefix.
+ */
+export const SHOWN_DIGITS = 32;
+/** How often late votes can extend the voting period, as in `StakeGovernor`. */
+const MAX_EXTENSIONS = 3n;
 
 export type Governor = ContractTypes["StakeGovernor"];
 export type Governed = DeployedContracts & { readonly governor: Governor; readonly governance: GovernanceClient };
 
 export interface Proposal {
   readonly id: bigint;
-  readonly block: number;
   readonly calls: readonly ProposalCall[];
   /**
    * The proposal's description. It is untrusted input, so control characters other than line breaks are replaced with
@@ -36,35 +45,69 @@ export async function openGovernor(session: Session): Promise<Governed> {
   return { ...others, governor, governance: new GovernanceClient(reader, addressesOf(others.deploymentFile)) };
 }
 
-/** Reads all proposals from the logs, oldest first. */
-export async function proposalsOf(
-  session: Session,
-  { governance, deploymentFile }: Governed,
-): Promise<readonly Proposal[]> {
-  const proposals = await withExplainedErrors(session, () =>
-    eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
-      governance.proposals(session.provider, from, to),
-    ),
-  );
-  if (proposals === undefined) {
-    throw new TaskError(
-      "Cannot read proposals, because their calls are stored only in logs and the RPC endpoint of " +
-        `${session.network} does not serve logs back to the deployment. Configure another endpoint (see ` +
-        ".env.example), or use the /govern page of a site.",
-    );
-  }
-  return proposals.map(({ id, block, calls, description, descriptionHash }) => {
+/** Proposals in the order of their creation, and the search that found them. */
+interface Proposals extends LogSearch {
+  readonly proposals: readonly Proposal[];
+}
+
+/** Reads proposals from the logs, which are the only place that has their calls and descriptions. */
+async function proposalsIn(session: Session, { governor }: Governed, range: SearchOptions): Promise<Proposals> {
+  const topics = [governor.interface.getEvent("ProposalCreated").topicHash];
+  const search = await logHistoryOf(session.provider).search({ address: await governor.getAddress(), topics }, range);
+  const proposals = search.logs.map(({ data }) => {
+    const { calls, description, descriptionHash } = contentOf(data);
     const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
-    return { id, block, calls, text, descriptionHash };
+    return { id: BigInt(data.slice(0, 66)), calls, text, descriptionHash };
+  });
+  return { ...search, proposals };
+}
+
+/** Returns the longest time from a proposal's creation until it expires, in seconds. */
+async function lifetimeOf(session: Session, governed: Governed): Promise<bigint> {
+  const { votingDelaySeconds, votingPeriodSeconds, extensionSeconds, delaySeconds } = await governed.governance.rules();
+  const voting = votingDelaySeconds + votingPeriodSeconds + MAX_EXTENSIONS * extensionSeconds;
+  const roleDelay = await longestDelay(session, governed);
+  // A proposal can wait for one expiry period to be queued, and for another to be executed.
+  return (
+    voting + (roleDelay > delaySeconds ? roleDelay : delaySeconds) + 2n * (await governed.accessManager.expiration())
+  );
+}
+
+/** Reads the proposals that are recent enough to still be live, or with `all`, every proposal since the deployment. */
+export function proposalsOf(session: Session, governed: Governed, all = false): Promise<Proposals> {
+  return withExplainedErrors(session, async () => {
+    const first = firstBlockOf(governed.deploymentFile, "StakeGovernor");
+    if (all) return proposalsIn(session, governed, { from: first });
+    const from = await logHistoryOf(session.provider).blockBefore(await lifetimeOf(session, governed), first);
+    return proposalsIn(session, governed, { from });
   });
 }
 
-/** Finds a proposal by its ID, or by the first digits of its ID. */
+/** Reads the blocks in which a proposal was created. Returns undefined if `name` is not the full ID of a proposal. */
+async function createdWith(session: Session, governed: Governed, name: string): Promise<Proposals | undefined> {
+  const snapshot =
+    /^\d+$/.test(name) && BigInt(name) <= MaxUint256 ? await governed.governor.proposalSnapshot(name) : 0n;
+  if (snapshot === 0n) return undefined;
+  const created = snapshot - (await governed.governance.rules()).votingDelaySeconds;
+  const history = logHistoryOf(session.provider);
+  const { from } = await history.blockAt(created, firstBlockOf(governed.deploymentFile, "StakeGovernor"));
+  return proposalsIn(session, governed, { from, to: (await history.blockAt(created + 1n, from)).to - 1n });
+}
+
+/** Finds a proposal of any age by its ID, or a recent proposal by the first digits of its ID. */
 export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
-  const [found, other] = (await proposalsOf(session, governed)).filter(({ id }) => `${id}`.startsWith(name));
+  const created = await withExplainedErrors(session, () => createdWith(session, governed, name));
+  const search = created ?? (await proposalsOf(session, governed));
+  const [found, other] = search.proposals.filter(({ id }) => `${id}`.startsWith(name));
+  // A short prefix could also match a proposal in the missing logs.
+  if (search.failure !== undefined && (found === undefined || name.length < SHOWN_DIGITS))
+    throw new TaskError(
+      `Cannot find the proposal, because ${missingLogs(session, search)}, or use a site's /govern page.`,
+    );
   if (found === undefined)
     throw new TaskError(
-      `--proposal ${name}: no proposal ID starts with these digits. govern:show lists all proposals.`,
+      `--proposal ${name}: no proposal ID starts with these digits. An older proposal needs its full ID, which ` +
+        "govern:show --all lists.",
     );
   if (other !== undefined)
     throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);

@@ -1,29 +1,35 @@
 import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { formatTime } from "../../explain";
-import { openSession } from "../../session";
-import { withSessionParams, type CommonArgs } from "../../taskParams";
-import { formatCalls, findProposal, openGovernor, proposalsOf } from "./proposals";
+import { missingLogs, openSession } from "../../session";
+import { TaskError } from "../../taskError";
+import { withSessionParams, type HistoryArgs } from "../../taskParams";
+import { SHOWN_DIGITS, formatCalls, findProposal, openGovernor, proposalsOf } from "./proposals";
 
-/**
- * Number of leading digits of a proposal ID that the list shows. It is large enough that an attacker cannot find
- * another ID with the same prefix.
- */
-const SHOWN_DIGITS = 32;
-
-withSessionParams(task("govern:show", "Lists the proposals, or shows one with its calls and its tally"))
+withSessionParams(task("govern:show", "Lists the recent proposals, or shows one with its calls and its tally"))
   .addOptionalParam("proposal", "Proposal ID, or its first digits")
-  .setAction(async (args: CommonArgs & { readonly proposal?: string }, hre): Promise<readonly string[]> => {
+  .addFlag(
+    "all",
+    "List all proposals since the deployment with their full IDs, instead of those that can still be live",
+  )
+  .setAction(async (args: HistoryArgs & { readonly proposal?: string }, hre): Promise<readonly string[]> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
     const one = args.proposal === undefined ? undefined : await findProposal(session, governed, args.proposal);
     const states: string[] = [];
-    for (const proposal of one === undefined ? await proposalsOf(session, governed) : [one]) {
+    const search = one === undefined ? await proposalsOf(session, governed, args.all) : undefined;
+    const digits = args.all === true ? undefined : SHOWN_DIGITS;
+    for (const proposal of one === undefined ? (search?.proposals ?? []) : [one]) {
       states.push(await governed.governance.state(proposal.id));
       const [title = ""] = proposal.text.split("\n");
-      session.say(`${String(proposal.id).slice(0, SHOWN_DIGITS)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
+      session.say(`${String(proposal.id).slice(0, digits)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
     }
-    if (states.length === 0) session.say("There are no proposals.");
+    if (search?.failure !== undefined)
+      throw new TaskError(`Older proposals may be missing, because ${missingLogs(session, search)}.`);
+    if (states.length === 0)
+      session.say(
+        args.all === true ? "There are no proposals." : "There are no recent proposals. Add --all to list older ones.",
+      );
     if (one === undefined) return states;
     const { id, calls, text } = one;
     const { votes, snapshot, deadline, eta } = await governed.governance.status(id);

@@ -1,5 +1,6 @@
-import { concat, type Provider } from "ethers";
-import { eventsSince } from "../../../deploy/eventLogs";
+import { concat } from "ethers";
+import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import { firstBlockOf, logHistoryOf } from "../../../deploy/logHistory";
 import {
   encodeResult,
   extendAll,
@@ -11,79 +12,108 @@ import {
 } from "../../../protocol/crosschain/hashChain";
 import { messageLeaf } from "../../../protocol/crosschain/message";
 import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/gatewayLogs";
+import type { LogHistory, SearchOptions } from "../../../runtime/chain/logs/logHistory";
+import type { ChainLog } from "../../../runtime/ports";
+import { missingLogs, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 
 /** The gateway stores a checkpoint of a lane's hash chain once per this many messages. */
 const CHECKPOINT_INTERVAL = 256n;
 
 /**
- * The messages and acknowledgments of one lane of the home chain's gateway, read from its logs. They are the evidence
- * needed to prove a lane header invalid.
+ * The messages and acknowledgments of one lane of the home chain's gateway. They are the evidence needed to prove a
+ * lane header invalid. A hash chain is continued from a checkpoint that the gateway stores, so only the logs since that
+ * checkpoint are read.
  */
 export class LaneHistory {
-  private readonly leaves: string[] = [];
-  private readonly records: ResultRecord[] = [];
+  private readonly history: LogHistory;
+  /** The message leaves by sequence number. */
+  private readonly leaves = new Map<bigint, string>();
+  /** The acknowledgments by the sequence number of their first message. */
+  private readonly records = new Map<bigint, ResultRecord>();
+  /** The blocks that have been read. */
+  private read: { readonly from: bigint; readonly to: bigint } | undefined;
 
-  /** @param nextBlock The first block to read logs from, which is the block in which the gateway was deployed. */
   constructor(
-    private readonly provider: Provider,
+    private readonly session: Session,
+    private readonly deployment: DeployedContracts,
     private readonly lane: LaneEnds,
-    private nextBlock: number,
-  ) {}
-
-  /**
-   * Reads the logs that were emitted since the last call. Evidence about a message after the last checkpoint must
-   * include all later messages, so the history must be up to date.
-   */
-  async catchUp(): Promise<void> {
-    const { provider, lane } = this;
-    const filter = { address: lane.sourceGateway, topics: [[...LANE_TOPICS[0]]] };
-    const served = await eventsSince(provider, this.nextBlock, async (fromBlock, toBlock) => {
-      for (const log of await provider.getLogs({ ...filter, fromBlock, toBlock })) {
-        const event = laneEvent(lane, { ...log, blockNumber: BigInt(log.blockNumber), logIndex: log.index });
-        if (event?.kind === "message") this.leaves.push(messageLeaf(event.message));
-        if (event?.kind === "result") this.records.push(event.record);
-      }
-      this.nextBlock = toBlock + 1;
-      return [];
-    });
-    if (served === undefined)
-      throw new TaskError(
-        "Cannot build this proof because the RPC endpoint does not serve all logs since the deployment. Use " +
-          "another RPC URL.",
-      );
+  ) {
+    this.history = logHistoryOf(session.provider);
   }
 
   /**
    * Builds the `ISlashing.HeadEvidence` for a sequence number: the hash chain head at `toSeq`, and the message leaves
-   * from there to the next checkpoint or the end of the lane.
+   * from there to the next checkpoint or the end of the lane. Returns undefined if the lane ends before `toSeq`.
    */
-  head(toSeq: bigint) {
-    const [at, end] = [Number(toSeq), Number((toSeq / CHECKPOINT_INTERVAL + 1n) * CHECKPOINT_INTERVAL)];
-    const acc = extendAll(messageSeed(this.lane), this.leaves.slice(0, at));
-    return { acc, leavesAfter: concat(this.leaves.slice(at, end)) };
+  async head(toSeq: bigint) {
+    const [{ gateway }, { targetChainId }] = [this.deployment, this.lane];
+    const { outSeq } = await gateway.laneState(targetChainId);
+    if (toSeq > outSeq) return undefined;
+    const index = toSeq / CHECKPOINT_INTERVAL;
+    const start = index * CHECKPOINT_INTERVAL;
+    await this.readUntil(() => outSeq === start || this.leaves.has(start + 1n));
+    const sequence = Array.from({ length: Number(CHECKPOINT_INTERVAL) }, (_, at) => start + 1n + BigInt(at));
+    const leaves = sequence.flatMap((seq) => this.leaves.get(seq) ?? []);
+    const acc = index === 0n ? messageSeed(this.lane) : await gateway.checkpoint(targetChainId, index);
+    const at = Number(toSeq - start);
+    return { acc: extendAll(acc, leaves.slice(0, at)), leavesAfter: concat(leaves.slice(at)) };
   }
 
   /**
    * Builds the `ISlashing.ResultEvidence` for `ackSeq`. Returns undefined if the inbox has not received any message
    * after `ackSeq`.
    */
-  result(ackSeq: bigint) {
-    const { lane, records } = this;
+  async result(ackSeq: bigint) {
+    const [{ gateway }, lane] = [this.deployment, this.lane];
+    if (ackSeq >= (await gateway.laneState(lane.targetChainId)).inSeq) return undefined;
+    const checkpoint = ackSeq / CHECKPOINT_INTERVAL + 1n;
+    // A checkpoint is taken after a whole batch, so the last one at or before `ackSeq` may already include that batch.
+    const index = checkpoint > 2n ? checkpoint - 2n : 0n;
+    const start = index * CHECKPOINT_INTERVAL;
+    await this.readUntil(() => [...this.records.keys()].some((first) => first <= start + 1n));
+    const records = [...this.records.values()].filter(({ first }) => first > start);
+    records.sort((one, other) => Number(one.first - other.first));
     const at = records.findIndex(({ last }) => last > ackSeq);
     const next = records[at];
     if (next === undefined) return undefined;
-    const checkpoint = ackSeq / CHECKPOINT_INTERVAL + 1n;
     const end = records.findIndex(({ last }) => last >= checkpoint * CHECKPOINT_INTERVAL);
     const seed = resultSeed({
       ...{ sourceChainId: lane.targetChainId, sourceGateway: lane.targetGateway },
       ...{ targetChainId: lane.sourceChainId, targetGateway: lane.sourceGateway },
     });
+    const acc = index === 0n ? seed : await gateway.resultCheckpoint(lane.targetChainId, index);
     return {
-      resAcc: extendAll(seed, records.slice(0, at).map(resultLeaf)),
+      resAcc: extendAll(acc, records.slice(0, at).map(resultLeaf)),
       next: encodeResult(next),
       leavesAfter: concat(records.slice(at + 1, end < 0 ? undefined : end + 1).map(resultLeaf)),
       checkpoint: end < 0 ? 0n : checkpoint,
     };
+  }
+
+  /**
+   * Reads older logs until `isEnough` returns true, and then the logs that were emitted meanwhile. Evidence about a
+   * message after the last checkpoint must include all later messages, so the history must be up to date.
+   */
+  private async readUntil(isEnough: () => boolean): Promise<void> {
+    const to = this.read?.to ?? (await this.history.head());
+    let from = this.read?.from ?? to + 1n;
+    const first = firstBlockOf(this.deployment.deploymentFile, "Gateway");
+    if (!isEnough()) ({ from } = await this.search({ from: first, to: from - 1n }, isEnough));
+    this.read = { from, to: (await this.search({ from: to + 1n }, () => false)).to };
+  }
+
+  private async search(range: SearchOptions, isEnough: () => boolean) {
+    const until = (logs: readonly ChainLog[]): boolean => {
+      for (const event of logs.map((log) => laneEvent(this.lane, log))) {
+        if (event?.kind === "message") this.leaves.set(event.message.seq, messageLeaf(event.message));
+        if (event?.kind === "result") this.records.set(event.record.first, event.record);
+      }
+      return isEnough();
+    };
+    const filter = { address: this.lane.sourceGateway, topics: LANE_TOPICS };
+    const search = await this.history.search(filter, { ...range, until });
+    if (search.failure === undefined) return search;
+    throw new TaskError(`Cannot build this proof because ${missingLogs(this.session, search)}.`);
   }
 }

@@ -49,11 +49,8 @@ export async function* proofsOf(
   for (const statement of ofHome) {
     const { header, target } = statement;
     const history = historyOf(target);
-    // The first read can take so long that the lane has advanced, so read again.
-    await history.catchUp();
-    await history.catchUp();
-    yield ["proveInvalidHead", target, statement, history.head(header.toSeq)];
-    yield ["proveInvalidResult", target, statement, history.result(header.ackSeq) ?? NO_EVIDENCE];
+    yield ["proveInvalidHead", target, statement, (await history.head(header.toSeq)) ?? NO_EVIDENCE];
+    yield ["proveInvalidResult", target, statement, (await history.result(header.ackSeq)) ?? NO_EVIDENCE];
   }
 }
 

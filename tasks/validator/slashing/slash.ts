@@ -100,13 +100,13 @@ async function slash(
 }
 
 /** Returns a function that keeps one history for each lane. */
-async function historiesOf({ provider, chainId }: Session, { gateway, deploymentFile }: DeployedContracts) {
-  const source = { sourceChainId: chainId, sourceGateway: await gateway.getAddress() };
+async function historiesOf(session: Session, deployment: DeployedContracts) {
+  const source = { sourceChainId: session.chainId, sourceGateway: await deployment.gateway.getAddress() };
   const known = new Map<string, LaneHistory>();
   return (target: Target): LaneHistory => {
     const lane = { ...source, targetChainId: target.chainId, targetGateway: target.gateway };
     const key = `${target.chainId} ${target.gateway}`;
-    const history = known.get(key) ?? new LaneHistory(provider, lane, deploymentFile.contracts.Gateway?.block ?? 0);
+    const history = known.get(key) ?? new LaneHistory(session, deployment, lane);
     known.set(key, history);
     return history;
   };

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
-import type { Provider } from "ethers";
 import type { Deployment } from "../../../deploy/deployment";
 import { readRoleTable, type RoleRow } from "../../../deploy/roles/roleTable";
 import { GUARDIAN_ROLE, LANE_ADMIN_ROLE, ROLES } from "../../../deploy/roles/roles";
@@ -12,6 +11,7 @@ import {
   parts,
   testArtifacts,
 } from "../../support/scenes/deployment";
+import { intercepting } from "../../support/endpoints/intercepting";
 
 const PUBLIC_ROLE = 2n ** 64n - 1n;
 
@@ -163,15 +163,11 @@ describe("role table", () => {
     const account = await user.getAddress();
     await administer(deployment, accessManager.interface.encodeFunctionData("grantRole", [GUARDIAN_ROLE, account, 0]));
     await mine(1_100_000);
-    const narrow = new Proxy(ethers.provider, {
-      get: (target, key, proxy): unknown =>
-        key !== "getLogs"
-          ? (Reflect.get(target, key, proxy) as unknown)
-          : (filter: { readonly fromBlock: number; readonly toBlock: number }) =>
-              filter.toBlock - filter.fromBlock >= 50_000
-                ? Promise.reject(new Error("exceed maximum block range: 50000"))
-                : target.getLogs(filter),
-    }) as unknown as Provider;
+    const narrow = intercepting(ethers.provider, (method, [filter]) => {
+      const { fromBlock, toBlock } = (filter ?? {}) as Readonly<Record<string, string>>;
+      if (method === "eth_getLogs" && Number(toBlock) - Number(fromBlock) >= 50_000)
+        throw new Error("exceed maximum block range: 50000");
+    });
     const table = await readRoleTable({ provider: narrow, artifacts: testArtifacts, parameters, deploymentFile });
     expect(table.complete).to.equal(true);
     expect(table.rows.some((row) => row.account === account && row.verdict === "extra")).to.equal(true);
@@ -179,10 +175,9 @@ describe("role table", () => {
 
   it("says where the manager's logs are not served", async () => {
     const { parameters, deploymentFile } = await loadFixture(deployHome);
-    const pruned = new Proxy(ethers.provider, {
-      get: (target, key, proxy): unknown =>
-        key === "getLogs" ? () => Promise.reject(new Error("pruned")) : (Reflect.get(target, key, proxy) as unknown),
-    }) as unknown as Provider;
+    const pruned = intercepting(ethers.provider, (method) => {
+      if (method === "eth_getLogs") throw new Error("pruned");
+    });
     const table = await readRoleTable({ provider: pruned, artifacts: testArtifacts, parameters, deploymentFile });
     expect(table.complete).to.equal(false);
     expect(table.rows.every(({ verdict }) => verdict === "same")).to.equal(true);

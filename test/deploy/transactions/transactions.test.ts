@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
-import { Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
+import { VoidSigner, Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
 import { awaitPending, sendAndWait, type Sending } from "../../../deploy/transactions/transactions";
 import { rejection } from "../../support/expectError";
 
@@ -13,8 +13,11 @@ async function sendingAs(signer: Signer): Promise<Sending> {
 
 /** A signer whose node answers a transaction with this error. */
 function rejecting(error: unknown): Signer {
-  return { provider: ethers.provider, sendTransaction: () => Promise.reject(error as Error) } as unknown as Signer;
+  const signer = new VoidSigner(payee, ethers.provider);
+  return Object.assign(signer, { sendTransaction: () => Promise.reject(error as Error) });
 }
+
+const poolError = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
 
 describe("a transaction of a deployment", () => {
   it("offers what was decided, and is mined when it returns", async () => {
@@ -35,12 +38,17 @@ describe("a transaction of a deployment", () => {
     const low = await rejection(sendAndWait(await sendingAs(rejecting(wrapped)), "a step", call));
     expect(low.key).to.equal("GAS_PRICE");
     expect(low.message).to.contain(underpriced.message);
+    const [other] = (await ethers.getSigners()) as unknown as [Signer];
     for (const message of ["nonce too low", "already known", "replacement transaction underpriced"]) {
-      const late = await rejection(sendAndWait(await sendingAs(rejecting(new Error(message))), "a step", call));
+      const overtaken = Object.assign(new VoidSigner(await other.getAddress(), ethers.provider), {
+        sendTransaction: () =>
+          other.sendTransaction({ to: payee, data: "0x01" }).then(() => Promise.reject(poolError(message))),
+      });
+      const late = await rejection(sendAndWait(await sendingAs(overtaken), "a step", call));
       expect(late.key).to.equal(undefined);
       expect(late.message).to.contain("no other deployment");
     }
-    const underfunded = rejecting(new Error("insufficient funds for gas * price + value"));
+    const underfunded = rejecting(poolError("insufficient funds for gas * price + value"));
     expect((await rejection(sendAndWait(await sendingAs(underfunded), "a step", call))).message).to.contain(
       "Fund the deployer",
     );

@@ -32,7 +32,10 @@ describe("The index of a whole home chain", () => {
 
   before(async () => {
     deployment = await loadFixture(deployRunningHome);
-    endpoint = await startInProcessEndpoint((method, result) => {
+    endpoint = await startInProcessEndpoint((method, result, [filter]) => {
+      // The deployment has far more contracts, so every test also shows that the indexer divides its filter.
+      if (method === "eth_getLogs" && [(filter as { address: unknown }).address].flat().length > 10)
+        throw new Error("at most 10 entries");
       if (isDead) throw new Error("secret-key is out of service");
       const isChanged = falseInput !== undefined && method === "eth_getTransactionByHash";
       return isChanged ? { ...(result as object), input: falseInput } : result;

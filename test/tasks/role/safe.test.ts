@@ -4,7 +4,6 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id } from "ethers";
 import { ethers } from "hardhat";
-import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import type { RoleOutcome } from "../../../tasks/role/act";
 import type { PendingCall } from "../../../tasks/role/pending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
@@ -124,14 +123,6 @@ describe("a deployment under a Safe", () => {
     expect(cancels).to.have.lengthOf(2);
     for (const cancel of cancels) await guardian.sendTransaction({ to: manager, data: cancel });
     expect(await run(file, "role:pending", {})).to.deep.equal([]);
-  });
-
-  it("does not say that nothing is scheduled where the oldest logs are missing", async () => {
-    const { deployment, file } = await afresh(running);
-    const { contracts } = deployment.deploymentFile;
-    const AccessManager = { ...contracts.AccessManager!, block: await time.latestBlock() };
-    await fileDeploymentStore(file).save({ ...deployment.deploymentFile, contracts: { ...contracts, AccessManager } });
-    await errorMessageOf(run(file, "role:pending", {}));
   });
 
   it("lets the guardian see and cancel what the Safe has scheduled", async () => {

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { LogReader } from "../../../../runtime/chain/logs/logReader";
 import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
 import { HeadReader, type PollingOptions } from "../../../../runtime/chain/finality/headReader";
 import type { VerifiedHeader } from "../../../../runtime/chain/finality/verifyHeader";
@@ -47,6 +48,7 @@ describe("The reader of heads", () => {
     return new HeadReader(
       { newest },
       pool,
+      new LogReader(pool, 1_000),
       { pollMs: POLL_MS, contracts: () => [CONTRACT], clock, ...options },
       isVoted,
     );

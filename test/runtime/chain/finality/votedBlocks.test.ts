@@ -181,6 +181,22 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await chain.logs({ ...header, from: 1n, to: number }, signal)).to.deep.equal({ logs: [], to: 8n });
   });
 
+  for (const down of [0, 1]) {
+    it(`serves a sequencer's reads while provider ${down + 1} of two is down, although the quorum is two`, async () => {
+      await mine(10);
+      const chain = await reader(0, { endpoints: proxies.slice(0, 2).map(({ url }) => url) });
+      await chain.finalized(signal);
+      proxies[down]?.set({ kind: "status", status: 502 });
+      await mine(10);
+      const block = await reaches(18n, chain);
+      expect(await chain.callAt(CONTRACT, word(7), block, signal)).to.equal(word(1_000n + block.number));
+      expect(await chain.call(CONTRACT, word(7), signal)).to.equal(word(1_020));
+      expect(await chain.timestampOf(12n, signal)).to.be.at.most(block.timestamp);
+      const query = { address: CONTRACT, topics: [], from: 1n, to: block.number, attempt: 0 };
+      expect(await chain.logs(query, signal)).to.deep.equal({ logs: [], to: block.number });
+    });
+  }
+
   it("names missing votes as the reason that it has no final block", async () => {
     const error = await (await reader()).finalized(signal).catch((thrown: unknown) => thrown);
     expect(error).to.have.nested.property("context.statements[0].said").that.contains("votes");

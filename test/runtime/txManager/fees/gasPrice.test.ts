@@ -143,6 +143,28 @@ describe("a pool's refusal", () => {
     ["oversized data: transaction size 132204, limit 131072", "other"],
     ["insufficient funds for gas * price + value: balance 1, tx cost 2, overshot 1", "insufficientFunds"],
     ["invalid chain id for signer: have 56 want 97", "other"],
+    // core/txpool in bnb-chain/bsc at commit 3cf9043
+    ["account limit exceeded: pooled 16 txs", "busy"],
+    ["future transaction tries to replace pending", "busy"],
+    ["gapped-nonce tx from delegated accounts", "nonceAhead"],
+    ["nonce too high: tx nonce 9, gapped nonce 3", "nonceAhead"],
+    ["authority already reserved", "reserved"],
+    ["too many blobs in transaction: have 7, permitted 6", "other"],
+    ["blob transaction has too many blobs", "other"],
+    ["transaction blob limit exceeded: blob count 7, limit 6", "other"],
+    ["insufficient gas for floor data gas cost: gas 21000, minimum needed 21400", "other"],
+    ["sender or to in black list", "other"],
+    // Besu
+    ["Known transaction", "known"],
+    ["Transaction nonce is too distant from current sender nonce", "nonceAhead"],
+    ["An invalid transaction with a lower nonce exists", "nonceAhead"],
+    ["Gas price below configured minimum gas price", "underpriced"],
+    ["Gas price below current base fee", "underpriced"],
+    ["Upfront cost exceeds account balance", "insufficientFunds"],
+    ["Initial sync is still in progress", "busy"],
+    ["Transaction pool not enabled. (Either txpool explicitly disabled, or node not yet in sync).", "busy"],
+    // This contains "known transaction".
+    ["unknown transaction type", "other"],
     // geth
     ["transaction underpriced: gas tip cap 0, minimum needed 50000000", "underpriced"],
     ["max fee per gas less than block base fee: address 0x00, maxFeePerGas: 1, baseFee: 2", "underpriced"],
@@ -189,6 +211,13 @@ describe("a pool's refusal", () => {
   for (const [message, kind] of words) {
     it(`is understood: "${message}"`, () => expect(classifyRejection(new Error(message))).to.equal(kind));
   }
+
+  it("is permanent if Besu reports it with a code that providers use for rate limits", () => {
+    const kindOf = (code: number, message: string) => classifyRejection({ code, message });
+    expect(kindOf(-32_005, "Transaction gas limit exceeds block gas limit")).to.equal("other");
+    expect(kindOf(-32_007, "Sender account not authorized to send transactions")).to.equal("other");
+    expect(kindOf(-32_005, "limit exceeded")).to.equal("busy");
+  });
 
   it("names the least price, or none", () => {
     const named = "transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000";

@@ -1,0 +1,101 @@
+import { expect } from "chai";
+import { JsonRpcProvider, Wallet, id, parseEther, type Signer } from "ethers";
+import hre, { ethers, network } from "hardhat";
+import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { BalancedSigner } from "../../../deploy/transactions/balancedEndpoint";
+import { TransactionRejected, sendOnce } from "../../../deploy/transactions/sendOnce";
+import { sendAndWait } from "../../../deploy/transactions/transactions";
+import { openSession } from "../../../tasks/session";
+import { submit } from "../../../tasks/transactions/submit";
+import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
+import { errorOf } from "../../support/expectError";
+
+const call = { to: new Wallet(id("a payee of a repeated transaction")).address, data: "0x12" };
+
+describe("Sending a transaction from a task or a deployment", () => {
+  let endpoint: Listening;
+  let provider: JsonRpcProvider;
+  let wallet: Wallet;
+  /** The errors for the next broadcasts. With `isTaken`, the transaction reaches the chain all the same. */
+  let faults: { readonly message: string; readonly isTaken?: boolean }[];
+  let broadcasts: number;
+
+  before(async () => {
+    endpoint = await listenForRpc(async ({ method, params }) => {
+      const fault = method === "eth_sendRawTransaction" ? (broadcasts++, faults.shift()) : undefined;
+      const result = fault === undefined || fault.isTaken ? await network.provider.send(method, [...params]) : null;
+      if (fault !== undefined) throw new Error(fault.message);
+      return result;
+    });
+    provider = new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 });
+    wallet = new Wallet(id("a sender of repeated transactions"), provider);
+    await setBalance(wallet.address, parseEther("1"));
+  });
+  beforeEach(() => void ([faults, broadcasts] = [[], 0]));
+  after(() => (provider.destroy(), endpoint.stop()));
+
+  /** Runs `send`, and returns the number of broadcasts and of mined transactions. */
+  async function counts(send: () => Promise<unknown>): Promise<readonly number[]> {
+    const before = await wallet.getNonce();
+    await send();
+    return [broadcasts, (await wallet.getNonce()) - before];
+  }
+  const deploying = (signer: Signer) => () =>
+    sendAndWait({ signer, provider, confirmations: 1, pollMs: 0 }, "step", call);
+
+  for (const message of [
+    "in-flight transaction limit reached for delegated accounts",
+    "gapped-nonce tx from delegated accounts",
+    "authority already reserved",
+    "txpool is full",
+    "transaction underpriced",
+  ]) {
+    it(`is repeated after "${message}"`, async () => {
+      faults = [{ message }, { message }];
+      expect(await counts(deploying(wallet))).to.deep.equal([3, 1]);
+    });
+  }
+
+  for (const message of ["already known", "nonce too low", "request timed out"]) {
+    it(`happens once if it reached the pool, but the response was "${message}"`, async () => {
+      faults = [{ message, isTaken: true }];
+      expect(await counts(deploying(BalancedSigner.over(wallet, { pollMs: 0 })))).to.deep.equal([1, 1]);
+    });
+  }
+
+  it("happens once if the connection breaks before or after the node has received it", async () => {
+    let attempts = 0;
+    const signer = Object.assign(wallet.connect(provider), {
+      async sendTransaction(request: Parameters<Signer["sendTransaction"]>[0]): Promise<never> {
+        if (++attempts === 2) await wallet.sendTransaction(request);
+        throw Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
+      },
+    });
+    expect(await counts(deploying(signer))).to.deep.equal([1, 1]);
+  });
+
+  it("does not mistake an earlier, identical transaction for its own", async () => {
+    const { nonce } = await wallet.sendTransaction(call);
+    const sending = sendOnce({ signer: wallet, provider, pollMs: 0 }, { ...call, nonce, gasLimit: 30_000 });
+    expect((await errorOf(sending, TransactionRejected)).kind).to.equal("nonceUsed");
+  });
+
+  it("ends at once if the price is below the node's minimum, and after a while if the pool stays full", async () => {
+    for (const [message, attempts] of [
+      ["transaction gas price below minimum: gas tip cap 1, minimum needed 2", 1],
+      ["txpool is full", 12],
+    ] as const) {
+      [faults, broadcasts] = [Array.from({ length: 20 }, () => ({ message })), 0];
+      const transaction = { ...call, nonce: await wallet.getNonce() };
+      await errorOf(sendOnce({ signer: wallet, provider, pollMs: 0 }, transaction), TransactionRejected);
+      expect(broadcasts).to.equal(attempts);
+    }
+  });
+
+  it("is repeated by a task too, which then pays once", async () => {
+    const session = { ...(await openSession(hre, { quiet: true })), signer: () => Promise.resolve(wallet) };
+    faults = [{ message: "txpool is full" }, { message: "already known", isTaken: true }];
+    expect(await counts(() => submit(session, "Pay", { ...call, value: 5n }))).to.deep.equal([2, 1]);
+    expect(await ethers.provider.getBalance(call.to)).to.equal(5n);
+  });
+});

@@ -1,0 +1,24 @@
+import { expect } from "chai";
+import { providerWarnings } from "../../../../relayer/app/doctor/providerWarnings";
+import { endpointOf, majorityOf, type GivenEndpoint } from "../../../../runtime/config/endpointRules";
+
+const [ONE, TWO, THREE] = ["https://one.test/a", "https://two.test", "https://three.test"] as const;
+
+function warns(chainId: bigint, ...given: readonly GivenEndpoint[]): boolean {
+  const endpoints = given.map(endpointOf);
+  const votes = chainId === 56n ? { votes: { trustedBlock: "0x", epochLength: 1_000 } } : {};
+  return providerWarnings([{ name: "chain", chainId, endpoints, quorum: majorityOf(endpoints), ...votes }]).length > 0;
+}
+
+describe("The warning about RPC providers", () => {
+  it("appears for one provider, however many URLs it has", () => {
+    const named = [ONE, TWO].map((url) => ({ url, operator: "one", own: false }));
+    expect([warns(56n, ONE), warns(56n, ONE, "https://one.test/b"), warns(56n, ...named)]).not.to.include(false);
+  });
+
+  it("appears for two providers only if both must agree", () => {
+    expect([warns(56n, ONE, TWO), warns(1n, ONE, TWO), warns(1n, ONE, TWO, THREE)]).to.deep.equal([false, true, false]);
+  });
+
+  it("does not appear for a local chain", () => expect(warns(31_337n, ONE)).to.equal(false));
+});

@@ -1,0 +1,105 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { RpcError, type Ask } from "../../../../runtime/chain/endpoints/rpc";
+import { LogHistory } from "../../../../runtime/chain/logs/logHistory";
+import { ADDRESSES, FILTER, LimitedChain, TOPICS, type Limits } from "./limitedChain";
+
+/** Error messages of real nodes and providers, from their source code and from public bug reports. */
+const ERRORS = JSON.parse(readFileSync("test/vectors/logErrors.json", "utf8")) as readonly {
+  readonly limit: keyof Limits;
+  readonly code: number;
+  readonly message: string;
+}[];
+const LIMITS = { blocks: 300, results: 20, addresses: 10, topics: 4, rate: 3, history: 1_234 } as const;
+const UNKNOWN = Object.keys(LIMITS).map((limit) => ({ limit: limit as keyof Limits, code: 7, message: "nein" }));
+const HEAD = 3_000;
+
+const search = (ask: Ask, from = 1n) => new LogHistory(ask, 0).search(FILTER, { from });
+
+describe("LogHistory", () => {
+  for (const { limit, ...error } of [...ERRORS, ...UNKNOWN]) {
+    it(`reads all available logs if a limit on ${limit} causes "${error.message}"`, async () => {
+      const chain = new LimitedChain(HEAD, 10, { [limit]: LIMITS[limit] });
+      chain.error = error;
+      // The first request of the search is the one that exceeds the rate limit.
+      if (limit === "rate") chain.requests = LIMITS.rate - 1;
+      const { logs, from, failure } = await search(chain.ask);
+      const oldest = limit === "history" ? LIMITS.history : 1;
+      expect(logs).to.deep.equal(chain.logs(oldest, HEAD));
+      // A block without logs may count as pruned or not.
+      expect(Number(from)).to.be.within(oldest, oldest + 9);
+      expect(failure !== undefined).to.equal(limit === "history");
+    });
+  }
+
+  it("reads all logs under every combination of limits, with a number of requests that is close to the minimum", async () => {
+    for (const blocks of [5, 300, 5_000])
+      for (const addresses of [1, 10, 47])
+        for (const topics of [4, 13]) {
+          const chain = new LimitedChain(blocks * 20, blocks, { blocks, addresses, topics });
+          expect((await search(chain.ask)).logs).to.deep.equal(chain.logs(1, chain.head));
+          const minimum = 20 * Math.ceil(ADDRESSES.length / addresses) * Math.ceil(TOPICS.length / topics);
+          expect(chain.requests, JSON.stringify(chain.limits)).to.be.lessThan(6 * minimum + 100);
+        }
+  });
+
+  it("needs one request if the endpoint has no limits", async () => {
+    const chain = new LimitedChain(1_000_000, 7_000);
+    expect((await search(chain.ask)).logs).to.have.length(142);
+    expect(chain.requests).to.equal(1);
+  });
+
+  for (const results of [100, 256, 1_000]) {
+    it(`notices that an endpoint silently returns only ${results} logs`, async () => {
+      const chain = new LimitedChain(HEAD, 2, { results });
+      chain.error = undefined;
+      expect((await search(chain.ask)).logs).to.deep.equal(chain.logs(1, HEAD));
+    });
+  }
+
+  it("notices that a pruned node returns empty lists, and does not request the pruned blocks", async () => {
+    const chain = new LimitedChain(10_000_000, 1, { history: 9_999_950 });
+    chain.error = undefined;
+    const { logs, from, failure } = await search(chain.ask);
+    expect([logs.length, from, typeof failure]).to.deep.equal([51, 9_999_950n, "string"]);
+    expect(chain.requests).to.be.lessThan(30);
+  });
+
+  it("gives up on an endpoint that serves no logs, without reading receipts", async () => {
+    const [chain, methods] = [new LimitedChain(10_000_000, 10, { blocks: 0 }), new Set<string>()];
+    const { from, to, failure } = await search((method, params) => (methods.add(method), chain.ask(method, params)));
+    expect([from - to, failure, methods.has("eth_getBlockReceipts")]).to.deep.equal([1n, "nein", false]);
+    expect(chain.requests).to.be.lessThan(40);
+  });
+
+  it("reads a block that someone filled with logs from its receipts, and goes on", async () => {
+    const chain = new LimitedChain(HEAD, 10);
+    const ask: Ask = async (method, params) => {
+      const block = { fromBlock: "0x7d0", toBlock: "0x7d0" };
+      if (method === "eth_getBlockReceipts") return [{ logs: await chain.ask("eth_getLogs", [block]) }];
+      const response = await chain.ask(method, params);
+      if (method === "eth_getLogs" && JSON.stringify(response).includes('"0x7d0"'))
+        throw new RpcError("chain", method, 7, "nein", undefined);
+      return response;
+    };
+    expect(await search(ask)).to.deep.equal({ from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });
+  });
+
+  it("stops as soon as the caller has found enough", async () => {
+    const chain = new LimitedChain(10_000_000, 1_000, { blocks: 5_000 });
+    const { from, failure } = await new LogHistory(chain.ask, 0).search(FILTER, { from: 1n, until: () => true });
+    expect([from > 9_995_000n, failure]).to.deep.equal([true, undefined]);
+  });
+
+  it("finds a block by its time, and errs on the early side if headers are pruned", async () => {
+    const chain = new LimitedChain(HEAD, 10);
+    expect(await new LogHistory(chain.ask, 0).blockBefore(500n, 7n)).to.equal(2_500n);
+    expect(await new LogHistory(chain.ask, 0).blockBefore(5_000n, 7n)).to.equal(7n);
+    const pruned = new LogHistory(
+      async (method, params) => (Number(params[0]) < 2_000 ? null : chain.ask(method, params)),
+      0,
+    );
+    expect(await pruned.blockAt(2_500n, 7n)).to.deep.equal({ from: 2_500n, to: 2_500n });
+    expect(await pruned.blockAt(1_000n, 7n)).to.deep.equal({ from: 7n, to: 2_000n });
+  });
+});
