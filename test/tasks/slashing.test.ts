@@ -144,7 +144,8 @@ describe("validator:slash", () => {
 
   it("builds both proofs from the gateway's checkpoints if the lane's first logs are pruned", async () => {
     const { gateway, remote, deployment } = lane;
-    const prunedUpTo = await ethers.provider.getBlockNumber();
+    // The acknowledgments are continued from message 256, which is in the third batch.
+    const oldestKept = (await gateway.queryFilter(gateway.filters.BatchDelivered()))[2]!.blockNumber;
     const deliver = async (count: number) => {
       await sendBurst(gateway, count);
       const from = BigInt(remote.messages.length + 1);
@@ -157,9 +158,8 @@ describe("validator:slash", () => {
     const { outSeq, outAcc, inSeq, resAcc } = await deliver(128);
     await deliver(1);
     const session = await openSession(hre, { deployment: lane.file });
-    // The acknowledgments are continued from message 256, whose batch is the last but one before `prunedUpTo`.
     const provider = intercepting(ethers.provider, (method, [filter]) => {
-      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < prunedUpTo - 2)
+      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestKept)
         throw new Error("pruned history unavailable");
     });
     const ends = { sourceChainId: 31_337n, sourceGateway: await gateway.getAddress() };

@@ -45,6 +45,8 @@ export interface SequencerChoice {
   readonly mode?: DataRoute;
   /** Endpoint of layer 1, if not the node itself. */
   readonly endpoint?: string;
+  /** Settings that replace those of its chain. */
+  readonly chain?: object;
   /** Module that each of its threads loads first. */
   readonly preload?: string;
 }
@@ -117,6 +119,7 @@ export class Layer1Process {
           finality: "latest",
           pollMs: POLL_MS,
           maxGasPriceGwei: 100,
+          ...choice.chain,
         },
       ],
       rollup: {

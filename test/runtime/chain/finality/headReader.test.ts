@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ZeroHash, toQuantity } from "ethers";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
 import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
 import { HeadReader, type PollingOptions } from "../../../../runtime/chain/finality/headReader";
@@ -27,7 +28,10 @@ describe("The reader of heads", () => {
   const honest: Script = async (method, [filter]) => {
     if (method === "eth_chainId") return "0x1";
     const from = Number((filter as { readonly fromBlock: string }).fromBlock);
-    return logged.filter((block) => block >= from && block <= latest());
+    const log = { address: CONTRACT, topics: [], data: "0x", blockHash: ZeroHash, transactionHash: ZeroHash };
+    return logged
+      .filter((block) => block >= from && block <= latest())
+      .map((block) => ({ ...log, blockNumber: toQuantity(block), logIndex: "0x0" }));
   };
 
   beforeEach(async () => {
