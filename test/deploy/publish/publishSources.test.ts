@@ -182,7 +182,8 @@ describe("sources for an explorer", () => {
   it("hands in the factory's tokens with the arguments of their creation, also where a contract made the call", async () => {
     const { qscFactory, deploymentFile, gateway } = await loadFixture(withTokens);
     await start();
-    const created = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)) ?? [];
+    const { created, missing } = await tokenCreations(qscFactory, deploymentFile, ethers.provider);
+    expect(missing).to.equal(0);
     const symbols = ["TOKENA", "TOKENB"];
     expect(created.map(({ symbol }) => symbol)).to.deep.equal(symbols);
     const subjects = await Promise.all(created.map((each) => tokenSubject(qscFactory, ethers.provider, each)));
@@ -206,7 +207,7 @@ describe("sources for an explorer", () => {
   it("does not hand in a token whose arguments are not in its transaction, and names that", async () => {
     const { qscFactory, deploymentFile } = await loadFixture(withTokens);
     await start();
-    const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)) ?? [];
+    const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)).created;
     if (first === undefined) throw new Error("no token");
     const [published] = await hand([await tokenSubject(qscFactory, ethers.provider, { ...first, symbol: "OTHER" })]);
     expect(published?.outcome).to.equal("failed");
