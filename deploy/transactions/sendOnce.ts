@@ -39,7 +39,7 @@ export class TransactionRejected extends Error {
   }
 }
 
-/** Number of attempts. The pause between them doubles up to 64 polls, so with polls of 500 ms they take 3 minutes. */
+/** Number of attempts. The pause between them doubles up to 64 polls, so with polls of 500 ms they take 4 minutes. */
 const ATTEMPTS = 12;
 const MAX_PAUSE_POLLS = 64;
 /** Number of attempts while the endpoint does not respond at all. */

@@ -38,7 +38,7 @@ describe("a sequencer with two RPC providers, on a chain with BSC's votes", func
       down.set({ kind: "status", status: 502 });
       const { nonce } = await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED);
       expect(nonce).to.equal(BigInt(index));
-      await until(async () => (await sequencer.api.info()).posted >= 3n + nonce, sequencer.said);
+      await until(async () => (await sequencer.api.info()).posted >= 3n + BigInt(index), sequencer.said);
       down.set();
     }
   });
