@@ -37,15 +37,15 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Deploy and administer",
       pagesIn(
         "guides/deploy",
-        "deploy-contracts launch-testnet signing safe-changes security-council governance-handover",
+        "deploy-contracts launch-testnet signing rpc-providers safe-changes security-council governance-handover",
       ),
     ),
     group(
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-validator host-site reverse-proxy remote-signers maintenance backup upgrade monitoring runbook hard-forks",
-        "gas-repricing report-validator",
+        "run-validator host-site reverse-proxy remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
+          "gas-repricing report-validator",
       ),
     ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),

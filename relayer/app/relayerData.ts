@@ -18,7 +18,8 @@ export function relayerData({ store, rollup }: RelayerConfig): readonly DataItem
 export function relayerBackupPlan(path: string, environment: ConfigEnvironment): BackupPlan {
   // A password file that only the environment names is kept apart on purpose, so it stays out of the backup.
   const config = loadConfig(path, environment.DATABASE_URL ? { DATABASE_URL: environment.DATABASE_URL } : {});
-  const notes = Object.entries({ signer: config.signer, sender: config.sender }).flatMap(([name, key]) =>
+  const { signer, nextSigner, sender } = config;
+  const notes = Object.entries({ signer, nextSigner, sender }).flatMap(([name, key]) =>
     key !== undefined && "keystore" in key && key.passwordFile === undefined
       ? [`The password of the ${name} key is not in the backup, because ${name}.passwordFile is not set.`]
       : [],

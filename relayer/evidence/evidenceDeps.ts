@@ -28,8 +28,8 @@ export interface EvidenceDeps {
   readonly home: HomeChain | undefined;
   /** The lanes that this process watches. */
   readonly lanes: readonly LaneEnds[];
-  /** The address of this operator's signing key, if the process has one. */
-  readonly signer: string | undefined;
+  /** The addresses of the signing keys that this process has. There are two during a key rotation. */
+  readonly ownKeys: readonly string[];
   readonly store: Store;
   readonly clock: Clock;
   readonly log: Log;

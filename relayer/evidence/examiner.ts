@@ -119,9 +119,10 @@ export class Examiner {
 
   /** Returns true if the key belongs to this operator's validator, even if it is a retired key. */
   private async isOwn(verifier: Verifier, key: string, validator: Validator): Promise<boolean> {
-    const { signer, store } = this.deps;
+    const { ownKeys, store } = this.deps;
     if ((await store.evidence.isOwnKey(key)) || (await store.evidence.isOwnKey(validator.signer))) return true;
-    return signer !== undefined && (await verifier.validatorOf(signer)).account === validator.account;
+    const own = await Promise.all(ownKeys.map((ownKey) => verifier.validatorOf(ownKey)));
+    return own.some(({ account }) => account === validator.account);
   }
 
   private async open(): Promise<readonly Evidence[]> {

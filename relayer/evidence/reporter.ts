@@ -35,7 +35,7 @@ export class Reporter {
     private readonly home: HomeChain,
     private readonly txManager: TxManager,
     private readonly examiner: Pick<Examiner, "recheck">,
-    private readonly deps: Pick<EvidenceDeps, "signer" | "store" | "clock" | "log" | "metrics">,
+    private readonly deps: Pick<EvidenceDeps, "ownKeys" | "store" | "clock" | "log" | "metrics">,
   ) {}
 
   async step(signal: AbortSignal): Promise<void> {
@@ -66,7 +66,7 @@ export class Reporter {
   private async firstTurn(seed: string, since: number, signal: AbortSignal) {
     const registry = await this.registry(signal);
     const [, signers] = await registry("epochRecord", await registry("latestEpoch"));
-    const self = this.deps.signer ?? this.txManager.address;
+    const self = this.deps.ownKeys.find((key) => signers.includes(key)) ?? this.txManager.address;
     const position = { inSeq: this.home.chainId, ackSeq: 0n };
     // Relayers outside the signer set come after its members. They do not know each other, so they may share a turn.
     const place = signers.includes(self)

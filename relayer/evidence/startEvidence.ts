@@ -64,14 +64,14 @@ export function evidenceLoops(context: Context): readonly EvidenceLoop[] {
   return [...loops, { part: "evidence reporter", pollMs: POLL_MS, step: report }];
 }
 
-function depsOf({ config, readers, signer, store, clock, log, metrics }: Context): EvidenceDeps {
+function depsOf({ config, readers, signers, store, clock, log, metrics }: Context): EvidenceDeps {
   const chains = config.chains.map(({ chainId, gateway, registry }) => ({
     ...{ chainId, gateway, registry, reader: readers.get(chainId) as Reader },
     rollup: config.rollup?.chainId === chainId ? config.rollup.address : undefined,
   }));
   const [home] = chains.flatMap(({ registry, ...chain }) => (registry === undefined ? [] : [{ ...chain, registry }]));
   const lanes = config.roles.attestor || config.roles.deliverer ? config.lanes : [];
-  return { chains, home, lanes, signer: signer?.address, store, clock, log, metrics };
+  return { chains, home, lanes, ownKeys: signers.map(({ address }) => address), store, clock, log, metrics };
 }
 
 function peerAt(publicUrl: string, request: PeerRequest): ScannedPeer {

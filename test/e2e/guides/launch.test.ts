@@ -114,7 +114,13 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     const sites = [second, first].map((each) => `127.0.0.1:${each}`);
     proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate, sites };
     Object.assign(variables, {
-      ...{ BSC_TESTNET_RPC: rpc, KEYSTORE: "wallet.json", KEYSTORE_PASSWORD_FILE: "password" },
+      // The endpoint ignores the path, so a second URL can stand in for a second provider.
+      ...{
+        BSC_TESTNET_RPC: rpc,
+        SECOND_RPC: `${rpc}/second`,
+        KEYSTORE: "wallet.json",
+        KEYSTORE_PASSWORD_FILE: "password",
+      },
       ...{ DOMAIN: `localhost:${port}`, FILES_DOMAIN: `127.0.0.1:${port}`, NODE_EXTRA_CA_CERTS: ca },
     });
     browser = await startBrowser(["--ignore-certificate-errors"]);

@@ -167,7 +167,7 @@ export class TestRelayer {
     const context: Context = {
       ...{ config, store, metrics, clock: scene, peers: new PeerList(config) },
       log: createLog({ operator: "one", level: "silent" }, { write: () => undefined }),
-      signer: key && new KeySigner(key.privateKey),
+      signers: key === undefined ? [] : [new KeySigner(key.privateKey)],
       readers: new Map([
         [HOME, reader as Reader],
         [REMOTE.chainId, scene.remote as unknown as Reader],
