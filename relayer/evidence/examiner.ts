@@ -1,10 +1,12 @@
 import type { Evidence, LaneExcerpt } from "../store/repositories/evidenceRepository";
 import type { Statement } from "../store/statement";
+import { attemptAll } from "./attemptAll";
 import type { EvidenceDeps } from "./evidenceDeps";
 import { HomeVerifier } from "./homeVerifier";
 import { isReproduced, storedConflicts } from "./ownRecords";
 import { OFFENSES, equivocations, type Proof } from "./proofs";
 import { RemoteVerifier } from "./remoteVerifier";
+import { hasLowS } from "./statements";
 import type { Offense, Validator, Verifier } from "./verifier";
 
 /**
@@ -53,18 +55,25 @@ export class Examiner {
 
   /**
    * Checks open evidence against the newest finalized state, and closes it if it is no longer needed.
-   * @returns The proof for that state, or undefined if there is none.
+   * @returns The proof for that state, or undefined if there is none or the validator is this operator's own.
    */
-  async recheck({ validator, statements, excerpt }: Evidence, signal: AbortSignal): Promise<Proof | undefined> {
+  async recheck(evidence: Evidence, signal: AbortSignal): Promise<Proof | undefined> {
     const { store, clock, log } = this.deps;
+    const { validator, statements, excerpt, foundAt } = evidence;
+    const { signer } = statements[0] as Statement;
     const verifier = await openVerifier(this.deps, signal);
-    const { collateral } = await verifier.validatorOf((statements[0] as Statement).signer);
-    if (collateral === "slashable") {
+    const offender = await verifier.validatorOf(signer);
+    if (offender.collateral === "slashable") {
+      // The process that stored the evidence may not have had this operator's key.
+      const isOwn = evidence.isOwn || (await this.isOwn(verifier, signer, offender));
+      if (isOwn && !evidence.isOwn) await store.evidence.markOwn(validator);
       const { offense, isIncomplete } = await findOffense(verifier, statements, [], excerpt);
       if (offense?.excerpt !== undefined) await store.evidence.setExcerpt(validator, offense.excerpt);
-      if (offense !== undefined || isIncomplete) return offense?.proof;
+      if (offense !== undefined || isIncomplete) return isOwn ? undefined : offense?.proof;
     }
-    const status = collateral === "slashed" ? "slashed" : "expired";
+    const status = offender.collateral === "slashed" ? "slashed" : "expired";
+    // A process that lags behind the one that found the offense may not see it yet.
+    if (status === "expired" && verifier.time < BigInt(foundAt) / 1_000n) return undefined;
     if (await store.evidence.close(validator, status, clock.now())) log.info({ validator, status }, "evidence closed");
     return undefined;
   }
@@ -77,15 +86,15 @@ export class Examiner {
     // Use the later of the two clocks, so that neither a slow clock nor a lagging chain reader shortens the margin.
     const now = BigInt(Math.floor(clock.now() / 1_000));
     await store.evidence.markSeen(now > time ? now : time);
-    if (this.recheckedAt === undefined || time >= this.recheckedAt + RECHECK_SECONDS) {
-      for (const evidence of await this.open()) await this.recheck(evidence, signal);
-      this.recheckedAt = time;
-    }
+    const isDue = this.recheckedAt === undefined || time >= this.recheckedAt + RECHECK_SECONDS;
+    const rechecks = (isDue ? await this.open() : []).map((evidence) => () => this.recheck(evidence, signal));
+    if (isDue) this.recheckedAt = time;
     const seenBy = time - MARGIN_SECONDS;
-    for (const signer of await store.evidence.signersToCheck(seenBy, time - RECHECK_SECONDS)) {
+    const checks = (await store.evidence.signersToCheck(seenBy, time - RECHECK_SECONDS)).map((signer) => async () => {
       const cleared = await this.check(verifier, signer, await store.evidence.candidates(signer, seenBy));
       await store.evidence.markChecked(signer, seenBy, time, cleared);
-    }
+    });
+    await attemptAll([...rechecks, ...checks], signal);
   }
 
   /** Checks one key's candidates and stores any evidence. Returns the candidates that are no longer needed. */
@@ -154,7 +163,7 @@ async function findOffense(
 ): Promise<Findings> {
   const [liable, cleared, canonical]: [Statement[], Statement[], Statement[]] = [[], [], []];
   for (const statement of [...related, ...statements]) {
-    const liability = await verifier.isLiable(statement);
+    const liability = hasLowS(statement.signature) ? await verifier.isLiable(statement) : "no";
     if (liability === "yes") liable.push(statement);
     else if (liability === "no" && statements.includes(statement)) cleared.push(statement);
   }

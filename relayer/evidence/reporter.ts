@@ -9,6 +9,7 @@ import { turnOf } from "../cassini/deliverer/deliveryPlan";
 import { ContractView } from "../layer2/contract/contractView";
 import type { Evidence } from "../store/repositories/evidenceRepository";
 import { submitAttempt } from "../store/submitAttempt";
+import { attemptAll } from "./attemptAll";
 import type { EvidenceDeps, HomeChain } from "./evidenceDeps";
 import type { Examiner } from "./examiner";
 import { encodeProof } from "./proofs";
@@ -41,12 +42,16 @@ export class Reporter {
   async step(signal: AbortSignal): Promise<void> {
     const all = await this.deps.store.evidence.all();
     if (all.length === 0) return;
-    for (const evidence of all) {
+    const reports = all.map((evidence) => async () => {
       const { validator, status, isOwn, foundAt } = evidence;
       // Evidence against the operator's own validator means a stolen key, and submitting it would forfeit the collateral.
       if (status !== "open" || isOwn) this.turns.delete(validator);
       else await this.inTurn(validator, foundAt, () => this.report(evidence, signal), signal);
-    }
+    });
+    await attemptAll([...reports, () => this.pauseIfDue(signal)], signal);
+  }
+
+  private async pauseIfDue(signal: AbortSignal): Promise<void> {
     const { reader, registry } = this.home;
     const response = await reader.cachedCall(registry, VALIDATOR_REGISTRY.encodeFunctionData("pauseDue"), signal);
     if (!decodeCallResult(VALIDATOR_REGISTRY, "pauseDue", response)) this.turns.delete(PAUSE_TURN);

@@ -1,4 +1,4 @@
-import { ZeroHash, concat, dataSlice, keccak256 } from "ethers";
+import { N, ZeroHash, concat, dataSlice, keccak256 } from "ethers";
 import * as z from "zod";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { ROLLUP } from "../../protocol/abi/rollup";
@@ -37,6 +37,14 @@ export function recoverStatements({ content, signatures }: SignedContent): State
   const digest = digestOf(content);
   return signatures.map((signature) => ({ ...content, signer: recoverSigner(digest, signature), signature }));
 }
+
+/**
+ * Returns true if an EIP-2098 signature's `s` is at most half the curve's order, as the contracts require (EIP-2).
+ *
+ * Recovering the signer accepts a slightly larger range. A validator can choose its key so that one prepared signature
+ * falls into the gap, and would then be protected by open evidence that can never be proven.
+ */
+export const hasLowS = (signature: string): boolean => BigInt.asUintN(255, BigInt(signature)) <= N / 2n;
 
 /**
  * Decodes the calldata of `Gateway.deliver`, `Gateway.rotate` or `Rollup.certify`.

@@ -178,6 +178,11 @@ export class EvidenceRepository {
       .execute();
   }
 
+  /** Records that a validator's evidence is against this operator. */
+  async markOwn(validator: string): Promise<void> {
+    await this.db.updateTable("evidence").set({ own: 1n }).where("validator", "=", validator.toLowerCase()).execute();
+  }
+
   /** Closes a validator's open evidence at `time`, in Unix milliseconds. Returns false if it was not open. */
   async close(validator: string, status: Exclude<EvidenceStatus, "open">, time: number): Promise<boolean> {
     const { numUpdatedRows } = await this.db

@@ -1,8 +1,9 @@
+import { rejects } from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadFixture, mine, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { id, toBeHex, type Wallet } from "ethers";
+import { N, SigningKey, concat, dataSlice, id, toBeHex, Wallet } from "ethers";
 import { ethers, network } from "hardhat";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
@@ -12,7 +13,9 @@ import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { describeEvidence, exportEvidence } from "../../../relayer/app/status/evidenceStatus";
 import { MARGIN_SECONDS, RETENTION_MS } from "../../../relayer/evidence/examiner";
 import { TURN_MS } from "../../../relayer/evidence/reporter";
-import type { Content } from "../../../relayer/store/statement";
+import { MAX_BACKLOG_BLOCKS } from "../../../relayer/evidence/scanners/chainScanner";
+import { NEW_PER_RESPONSE } from "../../../relayer/evidence/scanners/peerScanner";
+import { digestOf, type Content } from "../../../relayer/store/statement";
 import { RemoteChain, proveQuorum, sendBurst, signRotation } from "../../support/contracts/crosschain";
 import { OFFENCE } from "../../support/contracts/validators";
 import { Layer2, bodyOf, commitmentOf } from "../../support/layer2/rollup";
@@ -197,6 +200,61 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await relayer.store.evidence.signersToCheck(2n ** 62n, 2n ** 62n)).to.deep.equal([OFFENDER.address]);
     });
 
+    it("verifies a limited number of new signatures per response, and the others in the next round", async () => {
+      const relayer = await scene.startRelayer();
+      serve(OFFENDER, rotation(REMOTE));
+      for (let index = 0; index < NEW_PER_RESPONSE; index++) serve(namedWallet(`stranger ${index}`), rotation(REMOTE));
+      expect([await relayer.detect(), await relayer.detect()]).to.deep.equal([[], ["false_rotation"]]);
+    });
+
+    it("ignores a signature whose s is too high for the contracts, which would shield its signer", async () => {
+      // With the nonce 1, r is the generator's x coordinate, and the key for any s is (s - digest) / r.
+      const [content, s] = [rotation(REMOTE, 9n), N / 2n + 1n];
+      const r = dataSlice(SigningKey.computePublicKey(toBeHex(1, 32)), 1, 33);
+      let secret = (s + 2n * N - BigInt(digestOf(content))) % N;
+      for (
+        let [base, exponent] = [BigInt(r), N - 2n];
+        exponent > 0n;
+        [base, exponent] = [base ** 2n % N, exponent / 2n]
+      )
+        if (exponent % 2n === 1n) secret = (secret * base) % N;
+      const [key, operator] = [new Wallet(toBeHex(secret, 32)), (await parts()).operators[0]!];
+      const registry = lane.deployment.validatorRegistry!.connect(operator);
+      const consent = key.signingKey.sign(await registry.signerClaimDigest(operator, key.address)).compactSerialized;
+      await registry.setSigner(key.address, consent);
+      await scene.pass(await registry.RENEW_AFTER());
+      await registry.publishEpoch();
+
+      const relayer = await scene.startRelayer({ submitEvidence: true });
+      scene.served.push({ ...content, signer: key.address, signature: concat([r, toBeHex(s, 32)]) });
+      await relayer.scan();
+      await relayer.run("evidence examiner");
+      expect(await relayer.store.evidence.candidates(key.address, 2n ** 62n)).to.have.length(1);
+      expect(await relayer.detect()).to.deep.equal([]);
+      serve(key, rotation(REMOTE, 8n));
+      await relayer.detect();
+      expect(await report(relayer)).to.deep.equal([OFFENCE.invalidRotation]);
+    });
+
+    it("examines and reports the other offenders if one of them cannot be checked", async () => {
+      const [broken, other] = sortSigners([OFFENDER.address, SECOND.address]) as [string, string];
+      const relayer = await scene.startRelayer({ submitEvidence: true });
+      for (const key of [OFFENDER, SECOND]) serve(key, rotation(REMOTE));
+      const { evidence, engine } = relayer.store;
+      await relayer.scan();
+      await engine.db
+        .updateTable("evidence_candidates")
+        .set({ statement: "{}" })
+        .where("signer", "=", broken.toLowerCase())
+        .execute();
+      await rejects(relayer.examine());
+      const found = await evidence.all();
+      expect(found.map(({ statements }) => statements[0]!.signer)).to.deep.equal([other]);
+      await evidence.add({ ...found[0]!, validator: broken, statements: [], foundAt: 0 });
+      await rejects(report(relayer));
+      expect(await punished()).to.deep.equal([OFFENCE.invalidRotation]);
+    });
+
     it("recognizes an equivocation without the home chain", async () => {
       const relayer = await scene.startRelayer({ hasHome: false });
       serve(OFFENDER, outbound(lane.late, {}), outbound(lane.early, {}));
@@ -222,6 +280,19 @@ describe("A relayer that sees a validator misbehave", () => {
       await relayer.detect();
       expect(await report(relayer)).to.deep.equal(Array(3).fill(OFFENCE.invalidHead));
       expect((await lane.gateway.laneState(REMOTE.chainId)).paused).to.equal(true);
+    });
+
+    it("searches only the newest blocks after a long outage", async () => {
+      const relayer = await scene.startRelayer();
+      const { calls } = scene.remote;
+      forgeOnRemoteChain();
+      const next = { epoch: 2n, validUntil: 7n, signers: [REMOTE.gateway] };
+      const proof = signRotation(attesters(), next, REMOTE);
+      calls.push(GATEWAY.encodeFunctionData("rotate", [next, proof.signers, proof.signatures]));
+      scene.remote.finalized = async () => ({ number: MAX_BACKLOG_BLOCKS + 1n });
+      expect(await relayer.detect()).to.deep.equal(Array(3).fill("false_rotation"));
+      const candidates = relayer.store.engine.db.selectFrom("evidence_candidates").select("kind").distinct();
+      expect(await candidates.execute()).to.deep.equal([{ kind: "rotation" }]);
     });
 
     it("pauses the lanes later if the slashes could not", async () => {
@@ -358,6 +429,42 @@ describe("A relayer that sees a validator misbehave", () => {
       expect((await gauge(relayer))[0]).to.include({ own: "true", value: 1 });
       const all = await relayer.store.evidence.all();
       expect([exportEvidence(all, false).length, exportEvidence(all, true).length]).to.deep.equal([0, 1]);
+    });
+
+    it("does not report its own validator if a process without the key stored the evidence [EVIDENCE-4]", async () => {
+      const relayer = await scene.startRelayer();
+      await relayer.detect();
+      await relayer.start({ submitEvidence: true, key: OFFENDER });
+      expect(await report(relayer)).to.deep.equal([]);
+      expect((await relayer.store.evidence.all())[0]).to.include({ isOwn: true });
+    });
+
+    it("does not close it because of a state that is older than the evidence", async () => {
+      scene.served.length = 0;
+      const relayer = await scene.startRelayer();
+      const statements = [signed(OFFENDER, certificate(lane.layer2.latest.hash, 2n))];
+      const evidence = { validator: OFFENDER.address, offense: "false_certificate", excerpt: undefined, isOwn: false };
+      await relayer.store.evidence.add({ ...evidence, statements, foundAt: scene.now() + 100_000 });
+      await relayer.examine();
+      expect(await statuses(relayer)).to.deep.equal(["open"]);
+      await relayer.examine();
+      expect(await statuses(relayer)).to.deep.equal(["expired"]);
+    });
+
+    it("sends a proof that reverted on chain again, but only in the next round", async () => {
+      let isTooLow = true;
+      const { url } = await scene.startEndpoint((method, result) =>
+        method === "eth_estimateGas" && isTooLow ? "0xc350" : result,
+      );
+      const [relayer, sent] = [await scene.startRelayer({ submitEvidence: true, rpcUrls: [url] }), await sentBy(9)];
+      await relayer.detect();
+      expect(await report(relayer)).to.deep.equal([]);
+      isTooLow = false;
+      await relayer.run("evidence reporter");
+      expect([await sentBy(9), await statuses(relayer)]).to.deep.equal([sent + 1, ["open"]]);
+      expect(await report(relayer)).to.deep.equal([OFFENCE.invalidRotation]);
+      const { values } = await relayer.metrics.evidenceSubmissions.get();
+      expect(values.map(({ labels }) => labels.outcome)).to.deep.equal(["reverted", "slashed"]);
     });
 
     it("takes turns with the other relayers, so that only one of them pays for gas", async () => {
