@@ -71,7 +71,7 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 
-add("status", "show the health of the services, the rollup and the validator quorum", async (site) => {
+add("status", "show the health of the services, balances, disks, the rollup and the quorum", async (site) => {
   const findings = await (await import("./supervisor/siteFindings")).statusFindings(site, signal);
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });

@@ -2,8 +2,9 @@ import { failureCode } from "../../runtime/errors";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { ChainAccess } from "./chainAccess";
+import { relayerChecks } from "./checks/relayerChecks";
+import { watchChecks } from "./checks/watchChecks";
 import { LaneLatency } from "./laneLatency";
-import { readOwnValidator } from "./ownValidator";
 import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
 import type { ChainReader, Clock } from "../../runtime/ports";
 import { Readiness, type ReadinessCheck } from "../../runtime/metrics/readiness";
@@ -12,10 +13,8 @@ import type { Store } from "../store/store";
 
 /** Interval between polls of heights and lanes. */
 const POLL_MS = 2_000;
-/** Balances, pending transactions, epochs and the registry are read only once per this many polls. */
+/** Pending transactions and registered peers are read only once per this many polls. */
 const POLLS_PER_SLOW_POLL = 15;
-/** Gas that the sender's balance should cover at the highest configured price. */
-export const RESERVE_GAS = 5_000_000n;
 /** How long a chain's finality check may go without succeeding before the process reports that it is not ready. */
 const TOLERANCE_MS = 30_000;
 
@@ -45,8 +44,6 @@ export interface MonitorDeps {
   readonly readers: ReadonlyMap<bigint, ChainReader>;
   readonly access: ReadonlyMap<bigint, ChainAccess>;
   readonly sender: string | undefined;
-  /** The address of this validator's signing key, if the process signs. */
-  readonly signer: string | undefined;
   readonly metrics: Metrics;
   readonly readiness: Pick<Readiness, "succeeded" | "failed" | "report">;
   readonly store: Pick<Store, "check" | "transactions">;
@@ -55,8 +52,8 @@ export interface MonitorDeps {
 }
 
 /**
- * Creates the process's monitor. `run` polls the configured chains, and `readiness` reports whether the database, the
- * chains and the roles are all healthy.
+ * Creates the process's monitor. `run` polls the configured chains and repeats the checks of `relayer status`, and
+ * `readiness` reports whether the database, the chains and the roles are all healthy.
  */
 export function startMonitor(
   context: Context,
@@ -76,14 +73,21 @@ export function startMonitor(
     ...{ config: seen, readiness },
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
     sender: [...txManagers.values()][0]?.address,
-    signer: context.signer?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
-  return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };
+  const checks = relayerChecks(config, {
+    ...{ clock, balances: store.balances, sender: deps.sender, access: isIdle ? new Map() : deps.access },
+    signers: context.signer === undefined ? [] : [context.signer.address],
+  });
+  const run = async (signal: AbortSignal): Promise<void> => {
+    const watching = { clock, log: context.log, metrics: context.metrics.checks };
+    await Promise.all([monitor(deps, signal), watchChecks(checks, watching, signal)]);
+  };
+  return { readiness: () => readiness.report(), run };
 }
 
 /**
- * Polls chains, lanes, balances and registered peers until `signal` aborts. A failed poll shows up in the metrics and
+ * Polls chains, lanes and registered peers until `signal` aborts. A failed poll shows up in the metrics and
  * never stops the loop.
  */
 export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<void> {
@@ -99,10 +103,8 @@ export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<v
       pollProcess(deps),
     ];
     if (count % POLLS_PER_SLOW_POLL === 0) {
-      polls.push(...config.chains.map((chain) => pollEpoch(deps, chain, signal)), pollPeers(deps, signal));
-      polls.push(...config.chains.map((chain) => pollValidator(deps, chain, signal)));
+      polls.push(pollPeers(deps, signal));
       if (sender !== undefined) {
-        polls.push(...config.chains.map((chain) => pollBalance(deps, chain, sender, signal)));
         polls.push(...config.chains.map((chain) => pollTransactions(deps, chain, sender)));
       }
     }
@@ -157,42 +159,10 @@ async function pollProcess({ store, metrics, readiness, clock }: MonitorDeps): P
   metrics.ready.set((await readiness.report()).ready ? 1 : 0);
 }
 
-async function pollEpoch(
-  { access, metrics }: MonitorDeps,
-  { chainId }: ChainConfig,
-  signal: AbortSignal,
-): Promise<void> {
-  const { epoch, validUntil } = await (access.get(chainId) as ChainAccess).currentEpoch(signal);
-  metrics.epoch.set({ chain: `${chainId}` }, Number(epoch));
-  metrics.epochEnd.set({ chain: `${chainId}` }, Number(validUntil));
-}
-
-async function pollValidator(
-  { access, metrics, signer }: MonitorDeps,
-  { chainId, registry }: ChainConfig,
-  signal: AbortSignal,
-): Promise<void> {
-  if (registry === undefined || signer === undefined) return;
-  const validator = await readOwnValidator(access.get(chainId) as ChainAccess, registry, signer, signal);
-  metrics.validatorStatus.set({ chain: `${chainId}` }, Number(validator.status));
-  metrics.returnDeadline.set({ chain: `${chainId}` }, Number(validator.returnDeadline));
-}
-
 async function pollPeers({ config, access, onPeers }: MonitorDeps, signal: AbortSignal): Promise<void> {
   if (!config.peers.fromRegistry) return;
   const found = await Promise.all([...access.values()].map((chain) => chain.announcedUrls(signal)));
   onPeers(found.flat());
-}
-
-async function pollBalance(
-  { access, metrics }: MonitorDeps,
-  { chainId, maxGasPrice }: ChainConfig,
-  account: string,
-  signal: AbortSignal,
-): Promise<void> {
-  const balance = await (access.get(chainId) as ChainAccess).balance(account, signal);
-  metrics.balance.set({ chain: `${chainId}`, account }, Number(balance));
-  metrics.minBalance.set({ chain: `${chainId}` }, Number(maxGasPrice * RESERVE_GAS));
 }
 
 async function pollTransactions(

@@ -9,29 +9,29 @@ export const RESTORE_RESERVE =
   "Contact the validators that are not ready (validator:status lists them), or admit more validators.";
 
 export interface QuorumReserve {
-  /** True if the quorum survives the failure of one more signer. */
-  readonly hasReserve: boolean;
+  /** The number of further signers whose failure the quorum survives. It is negative if there is no quorum. */
+  readonly reserve: number;
   readonly summary: string;
 }
 
 /**
  * Checks how many signers of the current epoch are ready by querying each validator's relayer at its registered public
  * URL.
- * @param own The address of this validator's signing key. It is counted as ready, because the local process is checked
- * separately.
+ * @param own The addresses of this relayer's signing keys. They are counted as ready, because the local process is
+ * checked separately.
  */
 export async function quorumReserve(
   config: PeerSettings,
   access: ChainAccess,
   registry: string,
-  own: string,
+  own: readonly string[],
   signal: AbortSignal,
 ): Promise<QuorumReserve> {
   const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const { signers } = await access.currentEpoch(signal);
   const found = await Promise.all(
     signers.map(async (signer) => {
-      if (signer === own) return [];
+      if (own.includes(signer)) return [];
       const { operator } = await view("keyOf", signer);
       const { publicUrl } = operatorView(await view("operatorOf", operator));
       return (await respondsOk(peerRequest(config), publicUrl, "ready", signal)) ? [] : [operator];
@@ -41,7 +41,7 @@ export async function quorumReserve(
   const [ready, needed] = [signers.length - absent.length, quorumOf(signers.length)];
   const counted = `${ready} of ${signers.length} signers are ready, ${needed} are needed`;
   return {
-    hasReserve: ready > needed,
+    reserve: ready - needed,
     summary: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
   };
 }

@@ -255,4 +255,16 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "balance samples",
+    statements: [
+      `create table balance_samples (
+        chain_id bigint not null,
+        account text not null,
+        sampled_at bigint not null,
+        balance text not null,
+        primary key (chain_id, account, sampled_at)
+      )`,
+    ],
+  },
 ];

@@ -218,6 +218,14 @@ export interface Schema {
     /** Salt of the published commitment. */
     salt: string;
   };
+  balance_samples: {
+    chain_id: bigint;
+    account: string;
+    /** Unix milliseconds. */
+    sampled_at: bigint;
+    /** In wei, as a decimal number. */
+    balance: string;
+  };
   followed_epochs: {
     chain_id: bigint;
     /** Hash of the trusted block from which the epoch was reached. */

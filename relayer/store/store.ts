@@ -3,6 +3,7 @@ import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
 import { AttestationRepository } from "./repositories/attestationRepository";
+import { BalanceRepository } from "./repositories/balanceRepository";
 import { BlockRepository } from "./repositories/blockRepository";
 import { ChannelRepository } from "./repositories/channelRepository";
 import { DeliveryRepository } from "./repositories/deliveryRepository";
@@ -29,6 +30,7 @@ export class Repositories {
   readonly attestations: AttestationRepository;
   readonly deliveries: DeliveryRepository;
   readonly transactions: TransactionRepository;
+  readonly balances: BalanceRepository;
   readonly leases: LeaseRepository;
   readonly channels: ChannelRepository;
   readonly rollup: Layer2Repository;
@@ -42,6 +44,7 @@ export class Repositories {
     this.attestations = new AttestationRepository(db, attested);
     this.deliveries = new DeliveryRepository(db);
     this.transactions = new TransactionRepository(db);
+    this.balances = new BalanceRepository(db);
     this.leases = new LeaseRepository(db, kind);
     this.channels = new ChannelRepository(db);
     this.rollup = new Layer2Repository(db, attested);

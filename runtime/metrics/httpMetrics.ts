@@ -41,8 +41,9 @@ export class HttpMetrics {
 /**
  * Records a service's requests, and serves them at `/metrics` together with the process's CPU and memory usage. The
  * route responds only to direct requests from this machine, because the same port may be open to the public.
+ * @returns The registry that is served, to which the service can add its own metrics.
  */
-export function serveMetrics(app: FastifyInstance): void {
+export function serveMetrics(app: FastifyInstance): Registry {
   const metrics = new HttpMetrics();
   const { registry } = metrics;
   let hasProcessMetrics = false;
@@ -54,6 +55,7 @@ export function serveMetrics(app: FastifyInstance): void {
     hasProcessMetrics = true;
     return reply.type(registry.contentType).send(await registry.metrics());
   });
+  return registry;
 }
 
 const isLocal = ({ socket, headers }: FastifyRequest): boolean =>

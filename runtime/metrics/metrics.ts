@@ -1,5 +1,6 @@
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { CheckMetrics } from "./checkMetrics";
 import { HttpMetrics } from "./httpMetrics";
 
 /** Label of a lane's direction. */
@@ -12,6 +13,7 @@ const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
 export class Metrics {
   readonly registry = new Registry();
   readonly http = new HttpMetrics(this.registry);
+  readonly checks = new CheckMetrics(this.registry);
 
   readonly headersSigned = this.counter("headers_signed_total", "Headers signed by this operator", ["lane"]);
   readonly rotationsSigned = this.counter("rotations_signed_total", "Rotations signed by this operator", ["chain"]);
@@ -78,20 +80,6 @@ export class Metrics {
     "purpose",
   ]);
   readonly sponsorExits = this.gauge("sponsor_exits", "Withdrawals waiting to be filled or claimed", ["state"]);
-  readonly epoch = this.gauge("epoch", "Current epoch of a gateway", ["chain"]);
-  readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
-    "chain",
-  ]);
-  readonly validatorStatus = this.gauge(
-    "validator_status",
-    "Status of this validator: 0 unregistered, 1 candidate, 2 active, 3 standby, 4 inactive, 5 closed, 6 slashed",
-    ["chain"],
-  );
-  readonly returnDeadline = this.gauge(
-    "validator_return_deadline_timestamp_seconds",
-    "Deadline for this validator to return, Unix seconds, or 0 unless it is inactive",
-    ["chain"],
-  );
   readonly rejections = this.counter("rejections_total", "Failures and rejections by error code", ["part", "code"]);
   readonly attestationsCollected = this.counter(
     "attestations_collected_total",
@@ -127,12 +115,10 @@ export class Metrics {
   readonly finalizedLimit = this.gauge("finalized_age_limit_seconds", "Maximum age of the latest finalized block", [
     "chain",
   ]);
-  readonly balance = this.gauge("sender_balance_wei", "Balance of the sender", ["chain", "account"]);
   readonly sending = this.gauge("sending", "1 if this process holds the account's lease, 0 if another one does", [
     "chain",
     "account",
   ]);
-  readonly minBalance = this.gauge("sender_balance_min_wei", "Minimum balance that the sender should have", ["chain"]);
   readonly openTransactions = this.gauge("open_transactions", "Transactions sent but not yet mined", ["chain"]);
   readonly oldestTransaction = this.gauge(
     "oldest_open_transaction_timestamp_seconds",

@@ -1,5 +1,7 @@
 import { Wallet } from "ethers";
 import { ChainAccess } from "../../relayer/app/chainAccess";
+import { balanceCheck } from "../../relayer/app/checks/balanceCheck";
+import { watchChecks } from "../../relayer/app/checks/watchChecks";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
 import { FairQueue } from "../../runtime/async/fairQueue";
@@ -7,6 +9,7 @@ import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
@@ -30,7 +33,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
   try {
     const deps = await openKeeper(config, log, clock, closables);
     const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
-    serveMetrics(api);
+    const metrics = new CheckMetrics(serveMetrics(api));
     const closing = new AbortController();
     const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
     for (const { contract, addRoutes, open } of JOBS) {
@@ -48,7 +51,12 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
       await workers.at(-1)?.round(ready);
     };
-    const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
+    const { balances } = deps.store;
+    const checks = [balanceCheck(new ChainAccess(config.chain), deps.txManager.address, { balances, clock })];
+    const parts = [
+      (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
+      (signal: AbortSignal) => watchChecks(checks, { metrics, log, clock }, signal),
+    ];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
   } catch (error) {
     for (const { close } of closables) await close();

@@ -1,6 +1,6 @@
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { RESERVE_GAS } from "../../relayer/app/monitor";
+import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
 import type { ChainConfig } from "../../relayer/config/config";
 import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
 import { lastAttempt } from "../../relayer/store/submitAttempt";

@@ -9,11 +9,12 @@ import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
 import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
-import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
+import { layer2Findings } from "../../relayer/app/doctor/layer2Findings";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
 import { servicesOf } from "./services";
+import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
@@ -132,16 +133,13 @@ async function serviceFindings(site: SiteConfig, report: SiteReport | undefined)
   return Promise.all(findings);
 }
 
-/** Checks a running site: its services, its timeouts, the rollup and the quorum. */
+/** Checks a running site: its services, its timeouts, and every state that costs its operator money. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const report = await siteReport(site);
   return [
     ...(await serviceFindings(site, report)),
     ...(report && site.sequencer ? [await timeoutsFinding(await readTimeoutStatus(site.sequencer.api))] : []),
-    ...(await Promise.all([
-      servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),
-      quorumFinding(site, signal),
-    ])),
+    ...(await checkFindings(site, signal)),
   ];
 }
 

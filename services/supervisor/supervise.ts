@@ -1,11 +1,14 @@
 import { realpathSync } from "node:fs";
+import { watchChecks } from "../../relayer/app/checks/watchChecks";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
+import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import type { ReadinessReport } from "../../runtime/metrics/readiness";
 import { ServiceProcess, type ProcessDeps } from "./serviceProcess";
 import { servicesOf } from "./services";
+import { supervisorChecks } from "./siteChecks";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { SiteMetrics, mergeMetrics } from "./siteMetrics";
 
@@ -52,6 +55,7 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
     return { ready: reasons.length === 0, reasons, services: Object.fromEntries(services) };
   };
 
+  const [checks, metrics] = [supervisorChecks(site), new CheckMetrics()];
   const api = createHttpApi([], deps.log);
   api.get("/health", async () => ({ alive: true }));
   api.get("/ready", async (_request, reply) => {
@@ -65,12 +69,16 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
       own.ready.set({ service }, Number(ready));
       own.restarts.inc({ service }, restarts);
     }
-    const text = `${await own.registry.metrics()}${mergeMetrics(await Promise.all(asked))}`;
+    const texts = [["site", await metrics.registry.metrics()] as const, ...(await Promise.all(asked))];
+    const text = `${await own.registry.metrics()}${mergeMetrics(texts)}`;
     return reply.type(own.registry.contentType).send(text);
   });
   return {
     address: await listen(api, site.monitor, "monitor.port"),
-    parts: children.map(({ process }) => process.run.bind(process)),
+    parts: [
+      ...children.map(({ process }) => process.run.bind(process)),
+      (signal) => watchChecks(checks, { ...deps, metrics }, signal),
+    ],
     closables: [{ name: "monitor", close: () => api.close() }],
   };
 }

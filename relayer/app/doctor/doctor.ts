@@ -56,8 +56,8 @@ export function reserveFinding(
   signal: AbortSignal,
 ): Promise<Finding> {
   return find("quorum", "can tolerate another signer going offline", RESTORE_RESERVE, async () => {
-    const { hasReserve, summary } = await quorumReserve(config, home, registry, own, signal);
-    return hasReserve ? summary : fail(summary);
+    const { reserve, summary } = await quorumReserve(config, home, registry, [own], signal);
+    return reserve > 0 ? summary : fail(summary);
   });
 }
 

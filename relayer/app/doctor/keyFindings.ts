@@ -2,7 +2,7 @@ import { computeAddress, formatEther, formatUnits } from "ethers";
 import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
 import { addressOf, loadPrivateKey, type KeyOptions, type KeySource } from "../../../runtime/config/keystore";
-import { RESERVE_GAS } from "../monitor";
+import { RESERVE_GAS } from "../checks/balanceCheck";
 import { fail, find, type Finding } from "./finding";
 
 /**

@@ -118,7 +118,7 @@ function blobFindings(
 }
 
 /** Checks that a rollup is neither frozen nor overdue. */
-export function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
+function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
   return find(`${access.config.name} rollup`, "is neither overdue nor frozen", UNSERVED, async () => {
     const { state, summary } = await rollupService(access, rollup, signal);
     return state === "frozen" || state === "overdue" ? fail(summary) : summary;

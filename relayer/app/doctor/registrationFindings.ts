@@ -33,7 +33,8 @@ export function registrationFindings(
         "key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
-        const description = describeValidator({ account, status, returnDeadline: await view("closableAt", account) });
+        const [{ absence }, returnDeadline] = [await view("operatorOf", account), await view("closableAt", account)];
+        const description = describeValidator({ account, status, absence, returnDeadline }, access.config.chainId);
         return isMember(status) ? description : fail(description);
       },
     ),

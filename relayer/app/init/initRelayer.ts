@@ -37,7 +37,9 @@ export async function initRelayer(
       settings: {
         ...{ operator: "operator", send: true, roles: { attestor: true, deliverer: true } },
         ...{ signer: signer.source, sender: sender.source, store: { sqlite: "data/relayer.sqlite" } },
-        api: { host: "127.0.0.1", port, publicUrl },
+        // Only a reverse proxy on this machine can reach that address. Without trusting it, all peers and strangers
+        // would share one rate limit.
+        api: { host: "127.0.0.1", port, publicUrl, proxies: ["127.0.0.1"] },
         peers: { fromRegistry: true },
       },
       funds: [

@@ -13,7 +13,7 @@ import { chainIdFinding } from "../doctor/endpointFindings";
 import type { Finding } from "../doctor/finding";
 import { candidateBlock, type CandidateBlock } from "../doctor/trustedBlockFinding";
 import { parseConfig } from "../loadConfig";
-import { RESERVE_GAS } from "../monitor";
+import { RESERVE_GAS } from "../checks/balanceCheck";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";

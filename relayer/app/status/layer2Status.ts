@@ -4,7 +4,6 @@ import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig, RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import type { OwnProcess } from "./ownProcess";
-import { rollupService } from "./rollupService";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import type { Store } from "../../store/store";
 
@@ -39,18 +38,11 @@ export async function describeRollup(
 
   const head = await view("head");
   const window = await view("CHALLENGE_SECONDS");
-  const service = await rollupService(access, rollup.address, signal);
   const lines = [
     `${access.config.name} rollup: batch ${head.number} posted ${isoTime(head.postedAt)} in block ${head.blockNumber}, ` +
       `${await formatCertified(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
-    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.summary}`,
+    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}`,
   ];
-  if (head.frozen)
-    needs.push(
-      "layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/guides/operate/runbook.md.",
-    );
-  if (service.state === "overdue")
-    needs.push("layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.");
   const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
@@ -68,17 +60,6 @@ export async function describeRollup(
   if (roles.challenger && sender !== undefined) {
     const reward = await view("owed", sender, ZeroAddress);
     lines.push(`  challenger ${sender}: ${formatEther(reward)} BNB of rewards to withdraw`);
-  }
-  if (roles.sequencer && sender !== undefined) {
-    const { bond, leavingAt, sequencer } = await view("posterOf", sender);
-    const required = await view("BOND");
-    const admitted = sequencer ? "admitted" : "not admitted";
-    const leaving = leavingAt === 0n ? "" : `, leaving, bond withdrawable from ${isoTime(leavingAt + window)}`;
-    lines.push(
-      `  sequencer ${sender}: ${admitted}, bond ${formatEther(bond)} of ${formatEther(required)} BNB${leaving}`,
-    );
-    if (!sequencer) needs.push("the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.");
-    if (bond < required) needs.push(`the sequencer's bond is not paid in full. Run ${PAY_BOND}`);
   }
   return { lines, needs };
 }

@@ -1,14 +1,12 @@
-import { formatEther } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { quorumOf } from "../../../protocol/crosschain/quorum";
-import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
+import { ChainAccess } from "../chainAccess";
+import { relayerChecks } from "../checks/relayerChecks";
+import { runCheck, unknownState } from "../checks/stateCheck";
 import { chainOf, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
-import { describeError } from "../../../runtime/errors";
-import { RESERVE_GAS, staleFinality } from "../monitor";
+import { systemClock } from "../../../runtime/systemClock";
+import { staleFinality } from "../monitor";
 import { endpointTrust } from "../endpointTrust";
-import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
-import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { askOwnProcess, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
@@ -18,8 +16,6 @@ const LATELY = 20;
 
 export const laneName = (config: RelayerConfig, lane: LaneEnds): string =>
   `${chainOf(config, lane.sourceChainId).name} → ${chainOf(config, lane.targetChainId).name}`;
-
-const unknownDueTo = (error: unknown): string => `unknown (${describeError(error)})`;
 
 /** The age at which a pending transaction is reported as needing the operator's attention. */
 const STUCK_MS = 900_000;
@@ -58,9 +54,6 @@ export async function describeStatus(
     const trust = endpointTrust(chain);
     if (trust !== undefined) lines.push(`${chain.name}: relies on ${trust}`);
     await describeFinality(status, chain);
-    await describeEpoch(status, chain);
-    await describeReserve(status, chain);
-    await describeMembership(status, chain);
     if (chain.stateChannels !== undefined && (config.roles.watchtower || config.api.channels)) {
       const contract = { chainId: chain.chainId, channels: chain.stateChannels };
       lines.push(`${chain.name}: watching ${await store.channels.count(contract)} channels`);
@@ -68,6 +61,7 @@ export async function describeStatus(
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
   if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
+  await describeChecks(status);
   return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }
 
@@ -95,7 +89,7 @@ async function describeLane({ config, access, signal, lines, needs }: Status, la
         `backlog ${source.outSeq - target.inSeq}${paused.length === 0 ? "" : `, paused on ${paused.join(" and ")}`}`,
     );
   } catch (error) {
-    lines.push(`${name}: ${unknownDueTo(error)}`);
+    needs.push(unknownState(`the state of the lane ${name}`, error));
   }
 }
 
@@ -123,75 +117,28 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
     lines.push(`${chain.name}: final block ${block.number} of ${isoTime(block.timestamp)}`);
     if (stale !== undefined) needs.push(`${chain.name} or its RPC endpoints are stalled: ${stale}`);
   } catch (error) {
-    lines.push(`${chain.name}: final block ${unknownDueTo(error)}`);
+    needs.push(unknownState(`the final block of ${chain.name}`, error));
   }
 }
 
-async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Promise<void> {
-  const { access, signal, lines, needs } = status;
-  const { signer } = status.accounts;
-  const chain = access.get(chainId) as ChainAccess;
-  try {
-    const { epoch, validUntil, signers } = await chain.currentEpoch(signal);
-    if (epoch === 0n) return void needs.push(`${name} has ${FIRST_EPOCH}`);
-    const quorum = `quorum ${quorumOf(signers.length)} of ${signers.length}`;
-    lines.push(`${name}: epoch ${epoch}, ${quorum}, valid until ${isoTime(validUntil)}`);
-    const open = await chain.publishableFrom(signal);
-    if (open !== undefined) lines.push(`  the registry accepts the next epoch from ${isoTime(open)} on`);
-    lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
-    const now = BigInt(Math.floor(Date.now() / 1_000));
-    if (validUntil - now < renewedBeforeSeconds(chainId))
-      needs.push(`the signer set of ${name} is only valid until ${isoTime(validUntil)}`);
-    if (signer !== undefined && !signers.includes(signer)) {
-      needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
-    }
-  } catch (error) {
-    lines.push(`${name}: epoch ${unknownDueTo(error)}`);
+/** Runs the same checks as the relayer's monitor, so that the report agrees with the alerts. */
+async function describeChecks({ config, store, accounts, access, signal, lines, needs }: Status): Promise<void> {
+  const signers = accounts.signer === undefined ? [] : [accounts.signer];
+  const deps = { access, signers, sender: accounts.sender, balances: store.balances, clock: systemClock };
+  const readings = relayerChecks(config, deps).map(async (check) => ({ ...check, ...(await runCheck(check, signal)) }));
+  for (const { subject, summary, details = [], problems } of await Promise.all(readings)) {
+    lines.push(`${subject}: ${summary}`, ...details.map((detail) => `  ${detail}`));
+    needs.push(...problems.map(({ message }) => message));
   }
 }
 
-async function describeReserve(status: Status, { chainId, registry }: ChainConfig): Promise<void> {
-  const { access, accounts, signal, lines, needs } = status;
-  if (registry === undefined || accounts.signer === undefined) return;
-  try {
-    const { hasReserve, summary } = await quorumReserve(
-      status.config,
-      access.get(chainId) as ChainAccess,
-      registry,
-      accounts.signer,
-      signal,
-    );
-    lines.push(`  ${summary}`);
-    if (!hasReserve) needs.push(`the quorum cannot tolerate another signer going offline. ${RESTORE_RESERVE}`);
-  } catch (error) {
-    needs.push(`the quorum's health is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints.`);
-  }
-}
-
-async function describeMembership(status: Status, { chainId, name, registry }: ChainConfig): Promise<void> {
-  const { access, accounts, signal, lines, needs } = status;
-  if (registry === undefined || accounts.signer === undefined) return;
-  try {
-    const validator = await readOwnValidator(access.get(chainId) as ChainAccess, registry, accounts.signer, signal);
-    (isMember(validator.status) ? lines : needs).push(`${name}: this validator ${describeValidator(validator)}`);
-  } catch (error) {
-    needs.push(`${name}: this validator's status is ${unknownDueTo(error)}`);
-  }
-}
-
-async function describeSender(status: Status, chain: ChainConfig, sender: string): Promise<void> {
-  const { access, store, signal, lines, needs } = status;
+async function describeSender({ store, lines, needs }: Status, chain: ChainConfig, sender: string): Promise<void> {
   const { chainId, name } = chain;
-  const balance = await (access.get(chainId) as ChainAccess).balance(sender, signal).catch(unknownDueTo);
-  const min = chain.maxGasPrice * RESERVE_GAS;
   const { count, since } = await store.transactions.waiting({ chainId, sender });
   lines.push(
-    `${name}: sender ${sender} has ${typeof balance === "bigint" ? formatEther(balance) : balance}, ` +
-      `open transactions ${count}${since === undefined ? "" : `, the oldest since ${isoTime(BigInt(since) / 1_000n)}`}`,
+    `${name}: open transactions ${count}` +
+      `${since === undefined ? "" : `, the oldest since ${isoTime(BigInt(since) / 1_000n)}`}`,
   );
-  if (typeof balance === "bigint" && balance < min) {
-    needs.push(`the sender has less than ${formatEther(min)} on ${name}. Send it native tokens to pay for gas.`);
-  }
   if (since !== undefined && Date.now() - since > STUCK_MS) {
     needs.push(`a transaction has been pending on ${name} since ${isoTime(BigInt(since) / 1_000n)}`);
   }
@@ -205,9 +152,6 @@ async function describeLayer2(status: Status, rollup: RollupConfig, process: Own
     lines.push(...report.lines);
     needs.push(...report.needs);
   } catch (error) {
-    needs.push(
-      `the rollup's state is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints and the ` +
-        `deployment file.`,
-    );
+    needs.push(unknownState("the rollup's latest batch", error));
   }
 }

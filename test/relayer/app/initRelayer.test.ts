@@ -64,7 +64,8 @@ describe("relayer init", () => {
     mkdirSync(join(folder, "keys"));
     const owner = await writeKeystore(join(folder, "keys/owner.json"), id("owner"), "by heart", { light: true });
     const said = await init();
-    const { roles, send, chains, signer, sender, peers } = loadConfig(config, {});
+    const { roles, send, chains, signer, sender, peers, api } = loadConfig(config, {});
+    expect(api).to.deep.include({ host: "127.0.0.1", proxies: ["127.0.0.1"] });
     expect(roles).to.include({ attestor: true, deliverer: true, certifier: true, challenger: true });
     expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, HASH]);
     const key = await loadPrivateKey(signer!, { prompt: undefined, warn: (message) => expect.fail(message) });

@@ -1,17 +1,14 @@
 import { expect } from "chai";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
-import { OPERATOR_STATUS } from "../../../relayer/cassini/operatorStatus";
 import { RelayerError } from "../../../runtime/errors";
 import { Metrics } from "../../../runtime/metrics/metrics";
-import { RESERVE_GAS, monitor, readinessChecks } from "../../../relayer/app/monitor";
+import { monitor, readinessChecks } from "../../../relayer/app/monitor";
 import type { ChainReader } from "../../../runtime/ports";
 import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
 import { twoChains } from "./twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
-const REGISTRY = `0x${"be".repeat(20)}`;
-const GWEI = 1_000_000_000n;
 const START_MS = 1_700_000_000_000;
 
 /** Both ends of one lane, as a poll shows them. */
@@ -24,13 +21,12 @@ describe("the relayer's monitor", () => {
   });
   afterEach(() => store.close());
 
-  const parsed = twoChains((each) => ({ maxGasPriceGwei: each, finalWithinSeconds: 60 }));
-  const config = { ...parsed, chains: [{ ...parsed.chains[0]!, registry: REGISTRY }, parsed.chains[1]!] };
+  const config = twoChains(() => ({ finalWithinSeconds: 60 }));
 
   /** Runs the monitor for as many polls as `polls` has, and returns what it logs. */
   async function watch(
     polls: readonly Poll[],
-    failing: { finality?: boolean; store?: boolean; finalSecondsAgo?: number; status?: bigint } = {},
+    failing: { finality?: boolean; store?: boolean; finalSecondsAgo?: number } = {},
   ) {
     const metrics = new Metrics();
     let at = 0;
@@ -50,16 +46,8 @@ describe("the relayer's monitor", () => {
       const isSource = remote === 31_338n;
       return Promise.resolve({ outSeq: isSource ? sent : 0n, inSeq: isSource ? 0n : executed, ackSeq: 1n });
     };
-    const registry: Record<string, unknown> = {
-      keyOf: { operator: SENDER },
-      operatorOf: { status: failing.status ?? OPERATOR_STATUS.active },
-      closableAt: 5_000n,
-    };
     const access = {
-      views: () => (name: string) => Promise.resolve(registry[name]),
       lane,
-      balance: () => Promise.resolve(7n * GWEI),
-      currentEpoch: () => Promise.resolve({ epoch: 3n, validUntil: 4_000n, signers: [] }),
       announcedUrls: () => Promise.resolve([]),
     } as unknown as ChainAccess;
     const reader = {
@@ -71,7 +59,7 @@ describe("the relayer's monitor", () => {
     const both = <T>(value: T): ReadonlyMap<bigint, T> => new Map(config.chains.map(({ chainId }) => [chainId, value]));
     await monitor(
       {
-        ...{ config, metrics, readiness, clock, sender: SENDER, signer: SENDER, onPeers: () => undefined },
+        ...{ config, metrics, readiness, clock, sender: SENDER, onPeers: () => undefined },
         ...{ readers: both(reader), access: both(access) },
         store: { check: checked, transactions: store.transactions },
       },
@@ -101,12 +89,6 @@ describe("the relayer's monitor", () => {
     expect(told(`relayer_lane_latency_seconds_sum{${lane}}`)).to.equal(4);
   });
 
-  it("tells a sender's balance, and what it should not fall below", async () => {
-    const told = await watch([{ sent: 0n, executed: 0n }]);
-    expect(told(`relayer_sender_balance_wei{chain="31338",account="${SENDER}"}`)).to.equal(Number(7n * GWEI));
-    expect(told('relayer_sender_balance_min_wei{chain="31338"}')).to.equal(Number(2n * GWEI * RESERVE_GAS));
-  });
-
   it("tells how many transactions are open, and since when the oldest", async () => {
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "later", createdAt: START_MS - 5_000 }, 1n);
@@ -123,17 +105,6 @@ describe("the relayer's monitor", () => {
   });
 
   const still = { sent: 0n, executed: 0n };
-  it("reports the validator's status, and its deadline to return while it is inactive", async () => {
-    for (const [status, deadline] of [
-      [OPERATOR_STATUS.active, 0],
-      [OPERATOR_STATUS.inactive, 5_000],
-    ] as const) {
-      const told = await watch([still], { status });
-      expect(told('relayer_validator_status{chain="31337"}')).to.equal(Number(status));
-      expect(told('relayer_validator_return_deadline_timestamp_seconds{chain="31337"}')).to.equal(deadline);
-    }
-  });
-
   it("is ready, with its store, where all is well", async () => {
     const told = await watch([still, still]);
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([1, 1]);

@@ -9,7 +9,7 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
 import { nameConsent } from "../../../protocol/apps/people/nameClaims";
 import { nodeOf } from "../../../protocol/apps/people/names";
-import { RESERVE_GAS } from "../../../relayer/app/monitor";
+import { RESERVE_GAS } from "../../../relayer/app/checks/balanceCheck";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";

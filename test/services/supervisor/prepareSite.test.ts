@@ -46,8 +46,8 @@ describe("The start of a site", () => {
   });
   afterEach(() => endpoint.stop());
 
-  async function site(deploymentFile = fixture.file, chain = {}): Promise<SiteConfig> {
-    const place = async (more = {}) => ({ port: await freePort(), ...more });
+  async function site(deploymentFile = fixture.file, chain = {}, more = {}): Promise<SiteConfig> {
+    const place = async (settings = {}) => ({ port: await freePort(), ...settings });
     return siteOf({
       chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
       ...{
@@ -56,6 +56,7 @@ describe("The start of a site", () => {
         indexer: await place(),
         files: await place(),
       },
+      ...more,
       nostr: await place(),
       identity: await place(),
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
@@ -138,13 +139,22 @@ describe("The start of a site", () => {
     expect(await rejection(config)).to.contain(`Send native tokens to ${sponsor.address}`);
   });
 
-  it("has a status that fails without a supervisor, a reserve of the quorum, and on an overdue rollup", async () => {
+  it("has a status that fails without a supervisor, a bond, funds or a quorum's reserve, and when overdue", async () => {
     const config = await site();
-    const failed = async () =>
-      (await statusFindings(config, signal)).flatMap(({ ok, subject }) => (ok ? [] : [subject]));
-    expect(await failed()).to.deep.equal(["site", "quorum"]);
+    const withKeeper = await site(
+      fixture.file,
+      {},
+      { keeper: { sender: { privateKey: Wallet.createRandom().privateKey } } },
+    );
+    const failed = async (of = config) =>
+      (await statusFindings(of, signal)).flatMap(({ ok, subject, check }) => (ok ? [] : [`${subject} ${check}`]));
+    expect(await failed()).to.deep.equal(["site runs", "sequencer bond", "home quorum"]);
     await (await startLayer2(fixture.deployment)).stop();
     now = (await time.latest()) + Number(await fixture.deployment.rollup!.rollup.OPEN_SECONDS());
-    expect(await failed()).to.deep.equal(["site", "home rollup", "quorum"]);
+    expect(await failed()).to.deep.equal(["site runs", "home rollup", "home quorum"]);
+    const balance = await ethers.provider.getBalance(SEQUENCER);
+    for (const { address } of [SEQUENCER, sponsor]) await setBalance(address, 0);
+    const unfunded = await failed(withKeeper).finally(() => setBalance(SEQUENCER.address, balance));
+    expect(unfunded).to.include.members(["sequencer balance", "sponsor balance", "keeper balance"]);
   });
 });

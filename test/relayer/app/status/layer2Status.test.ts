@@ -1,5 +1,6 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { ethers } from "hardhat";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { stringify } from "yaml";
@@ -81,9 +82,10 @@ describe("relayer status about a rollup", () => {
       `home rollup: batch ${batch.number} posted ${isoTime(batch.postedAt)} in block ${batch.blockNumber}, ` +
       `none of the last ${batch.number} is certified, challengeable until ${isoTime(batch.postedAt + window)}`;
     expect(all).to.include(stand);
-    expect(all.some((line) => /^ {2}queue \d+, waiting [1-9]\d*; without another batch/.test(line))).to.equal(true);
+    expect(all.some((line) => /^ {2}queue \d+, waiting [1-9]\d*$/.test(line))).to.equal(true);
+    expect(all.some((line) => line.startsWith("home: without another batch"))).to.equal(true);
     expect(all).to.include("  re-executed here up to 1, final up to 0");
-    expect(all).to.include(`  sequencer ${accountOf(SEQUENCER).address}: admitted, bond 1.0 of 1.0 BNB`);
+    expect(all).to.include(`home: sequencer ${accountOf(SEQUENCER).address}: admitted, bond 1.0 of 1.0 BNB`);
   });
 
   it("shows what this operator certified, and has to withdraw", async () => {
@@ -104,12 +106,21 @@ describe("relayer status about a rollup", () => {
     const fixture = await loadFixture(posted);
     responses["/rollup/progress"] = { latest: "1", executed: "0", final: "0", invalidBatch: "1" };
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
-    expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
+    expect(all).to.include(`home: sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
       "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.",
       "! the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.",
-      `! the sequencer's bond is not paid in full. Run ${PAY_BOND}`,
     ]);
+    expect(needs(all).filter((line) => line.endsWith(PAY_BOND))).to.have.length(1);
+  });
+
+  it("says that a sequencer which has announced leaving needs the operator", async () => {
+    const fixture = await loadFixture(posted);
+    const ofSequencer = async () =>
+      needs(await lines(fixture, { roles: { sequencer: true } })).filter((line) => line.includes("sequencer"));
+    expect(await ofSequencer()).to.deep.equal([]);
+    await fixture.rollup.connect(await ethers.getSigner(accountOf(SEQUENCER).address)).announceLeaving();
+    expect(await ofSequencer()).to.have.length(1);
   });
 
   it("says that a frozen rollup needs the operator", async () => {

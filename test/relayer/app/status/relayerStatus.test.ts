@@ -14,23 +14,30 @@ describe("relayer status where nothing answers", () => {
   });
   after(() => store.close());
 
-  it("says what is unknown, what it has itself, and that the process does not answer", async () => {
+  it("needs the operator for each state that is unknown, and says what it has itself, and that the process does not answer", async () => {
     const [port, unavailable] = [await freePort(), await freePort()];
-    const config = twoChains(() => ({ rpcUrls: [`http://127.0.0.1:${unavailable}`] }), { api: { port } });
+    const config = twoChains(() => ({ rpcUrls: [`http://127.0.0.1:${unavailable}`] }), { api: { port }, send: true });
     const since = Date.UTC(2026, 0, 2, 3, 4, 5);
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);
     const accounts = { signer: undefined, sender: SENDER };
     const lines = await describeStatus(config, store, accounts, new AbortController().signal);
 
-    expect(lines.filter((line) => line.startsWith("chain-1 → chain-2: unknown"))).to.have.length(1);
-    expect(lines.find((line) => line.startsWith("chain-2: sender"))).to.match(
-      /has unknown .*, open transactions 1, the oldest since 2026-01-02T03:04:05Z$/,
-    );
-    expect(lines.find((line) => line.startsWith("chain-1: sender"))).to.match(/open transactions 0$/);
-    expect(lines.filter((line) => line.startsWith("! "))).to.deep.equal([
+    expect(lines).to.include.members([
+      "chain-1: open transactions 0",
+      "chain-2: open transactions 1, the oldest since 2026-01-02T03:04:05Z",
+    ]);
+    const needs = lines.filter((line) => line.startsWith("! ")).map((line) => line.split(" is unknown")[0]);
+    expect(needs).to.have.members([
       "! the relayer is not responding. Start it, or check its log for overload if it is already running.",
       "! a transaction has been pending on chain-2 since 2026-01-02T03:04:05Z",
+      "! the state of the lane chain-1 → chain-2",
+      "! the state of the lane chain-2 → chain-1",
+      ...["chain-1", "chain-2"].flatMap((chain) => [
+        `! the final block of ${chain}`,
+        `! the state of the signer set (${chain})`,
+        `! the state of the balance (${chain})`,
+      ]),
     ]);
     expect(lines.join("\n")).not.to.include("rollup");
   });

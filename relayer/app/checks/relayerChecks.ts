@@ -1,0 +1,38 @@
+import type { RelayerConfig } from "../../config/config";
+import type { ChainAccess } from "../chainAccess";
+import { balanceCheck, type BalanceDeps } from "./balanceCheck";
+import { dataDirectories, diskChecks } from "./diskChecks";
+import { livenessCheck } from "./livenessCheck";
+import { rollupCheck, sequencerCheck } from "./rollupChecks";
+import { quorumCheck, signerSetCheck } from "./signerSetChecks";
+import type { StateCheck } from "./stateCheck";
+import { validatorCheck } from "./validatorCheck";
+
+interface RelayerCheckDeps extends BalanceDeps {
+  /** The chains to check, by chain ID. */
+  readonly access: ReadonlyMap<bigint, ChainAccess>;
+  /** The addresses of the signing keys that the relayer holds. Empty if it does not sign. */
+  readonly signers: readonly string[];
+  readonly sender: string | undefined;
+}
+
+/** Returns every check that applies to a relayer. Both its monitor and `relayer status` run exactly this list. */
+export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): readonly StateCheck[] {
+  const { signers, sender, clock } = deps;
+  const checks: StateCheck[] = [];
+  for (const access of deps.access.values()) {
+    const { chainId, registry, liveness } = access.config;
+    checks.push(signerSetCheck(access, signers, clock));
+    if (registry !== undefined && signers.length > 0) {
+      checks.push(quorumCheck(config, access, registry, signers), validatorCheck(access, registry, signers));
+      if (liveness !== undefined) checks.push(livenessCheck(access, { registry, liveness }, signers));
+    }
+    if (sender !== undefined && config.send) checks.push(balanceCheck(access, sender, deps));
+    if (config.rollup?.chainId !== chainId) continue;
+    checks.push(rollupCheck(access, config.rollup.address));
+    if (sender !== undefined && config.roles.sequencer) {
+      checks.push(sequencerCheck(access, config.rollup.address, sender));
+    }
+  }
+  return [...checks, ...diskChecks(dataDirectories(config))];
+}

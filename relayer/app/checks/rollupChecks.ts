@@ -1,0 +1,66 @@
+import { formatEther } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { isoTime } from "../../../runtime/isoTime";
+import type { ChainAccess } from "../chainAccess";
+import { PAY_BOND } from "../status/layer2Status";
+import { rollupService } from "../status/rollupService";
+import { onChain, problemIf, type StateCheck } from "./stateCheck";
+
+/** Checks that the rollup is not frozen, and that its batches are posted on time. */
+export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
+  return {
+    ...{ name: "rollup", ...onChain(access.config) },
+    async read(signal) {
+      const { state, summary } = await rollupService(access, rollup, signal);
+      return {
+        summary,
+        problems: [
+          ...problemIf(
+            state === "frozen",
+            "RollupFrozen",
+            "layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in " +
+              "docs/guides/operate/runbook.md.",
+          ),
+          ...problemIf(
+            state === "overdue",
+            "RollupOverdue",
+            "layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.",
+          ),
+        ],
+      };
+    },
+  };
+}
+
+/** Checks that the rollup accepts batches from the sequencer's account, which must be admitted and bonded. */
+export function sequencerCheck(access: ChainAccess, rollup: string, account: string): StateCheck {
+  const { subject, labels } = onChain(access.config);
+  return {
+    ...{ name: "sequencer bond", subject, labels },
+    async read(signal) {
+      const view = access.views(ROLLUP, rollup, signal);
+      const { bond, leavingAt, sequencer } = await view("posterOf", account);
+      const required = await view("BOND");
+      const withdrawable = leavingAt === 0n ? undefined : isoTime(leavingAt + (await view("CHALLENGE_SECONDS")));
+      const unless = (holds: boolean, message: string) => problemIf(!holds, "SequencerCannotPost", message);
+      return {
+        summary:
+          `sequencer ${account}: ${sequencer ? "admitted" : "not admitted"}, ` +
+          `bond ${formatEther(bond)} of ${formatEther(required)} BNB`,
+        problems: [
+          ...unless(sequencer, "the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer."),
+          ...unless(
+            bond >= required,
+            "the sequencer's bond is not paid in full. If it was slashed, find the cause of the invalid batch " +
+              `first. Then run ${PAY_BOND}`,
+          ),
+          ...unless(
+            withdrawable === undefined,
+            `the sequencer has announced that it is leaving, so it cannot post. Its bond unlocks at ${withdrawable}.`,
+          ),
+        ],
+        record: (metrics) => metrics.bond.set({ ...labels, account }, Number(bond)),
+      };
+    },
+  };
+}
