@@ -1,4 +1,5 @@
-# Runs a site behind HAProxy, with Prometheus and Grafana. See docs/guides/operate/host-site.md to create these files:
+# Runs a site behind HAProxy, with Prometheus, Alertmanager and Grafana.
+# See docs/guides/operate/host-site.md to create these files:
 #
 #   .env       Sets GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
 #   site.yaml  The configuration that `site init` wrote. Its deployment files must be in deploy/deployments.
@@ -7,6 +8,9 @@
 #              same directory.
 #
 # The last three must belong to user 1000: sudo chown -R 1000 site.yaml keys data
+#
+# Alertmanager needs alertmanager.yml, which is your copy of ops/alertmanager/alertmanager.example.yml.
+# docs/guides/operate/monitoring.md explains how to fill it in.
 #
 # The first start asks for confirmation before it spends any funds. Run it interactively with this command, and stop it
 # once the site is up:
@@ -65,7 +69,7 @@ services:
 
   prometheus:
     <<: *joined
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.15.0
     command:
       - --config.file=/etc/prometheus/site.yml
       - --web.listen-address=127.0.0.1:9090
@@ -75,9 +79,22 @@ services:
       - ./ops/prometheus:/etc/prometheus:ro
       - prometheus-data:/prometheus
 
+  alertmanager:
+    <<: *joined
+    image: prom/alertmanager:v0.34.2
+    command:
+      - --config.file=/etc/alertmanager/alertmanager.yml
+      - --web.listen-address=127.0.0.1:9093
+      - --storage.path=/alertmanager
+      # An empty address turns clustering off. Otherwise, its port would be open to the internet.
+      - --cluster.listen-address=
+    volumes:
+      - ./alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
+      - alertmanager-data:/alertmanager
+
   grafana:
     <<: *joined
-    image: grafana/grafana:12.1.1
+    image: grafana/grafana:13.2.6
     environment:
       PROMETHEUS_HOST: 127.0.0.1
       GF_SERVER_HTTP_ADDR: 127.0.0.1
@@ -93,4 +110,5 @@ services:
 
 volumes:
   prometheus-data:
+  alertmanager-data:
   grafana-data:

@@ -1,10 +1,13 @@
-# Runs a validator's relayer with PostgreSQL, Prometheus and Grafana. See docs/guides/operate/run-validator.md for the
-# commands. It needs these files:
+# Runs a validator's relayer with PostgreSQL, Prometheus, Alertmanager and Grafana.
+# See docs/guides/operate/run-validator.md for the commands. It needs these files:
 #
 #   .env          Sets POSTGRES_PASSWORD and GRAFANA_PASSWORD, which are required. Use `openssl rand -hex 24`.
 #   relayer.yaml  The configuration, with api.host 0.0.0.0 and api.port 7400. Its deployment files must be in
 #                 deploy/deployments.
 #   keys/         The keystores and their passwords, readable only by user 1000.
+#
+# Alertmanager needs alertmanager.yml, which is your copy of ops/alertmanager/alertmanager.example.yml.
+# docs/guides/operate/monitoring.md explains how to fill it in.
 #
 # Only the relayer's HTTP port is public. To read the logs, run `docker compose logs relayer`.
 name: cos-gamenet
@@ -66,7 +69,7 @@ services:
       - "${ATTESTATION_BIND:-0.0.0.0}:7402:7400"
 
   postgres:
-    image: postgres:17.6-bookworm
+    image: postgres:17.11-bookworm
     restart: unless-stopped
     # PostgreSQL needs time to write a checkpoint before it shuts down.
     stop_grace_period: 60s
@@ -85,7 +88,7 @@ services:
     logging: *logging
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.15.0
     restart: unless-stopped
     command:
       - --config.file=/etc/prometheus/prometheus.yml
@@ -98,8 +101,23 @@ services:
       - "127.0.0.1:9090:9090"
     logging: *logging
 
+  alertmanager:
+    image: prom/alertmanager:v0.34.2
+    restart: unless-stopped
+    command:
+      - --config.file=/etc/alertmanager/alertmanager.yml
+      - --storage.path=/alertmanager
+      # An empty address turns clustering off.
+      - --cluster.listen-address=
+    volumes:
+      - ./alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
+      - alertmanager-data:/alertmanager
+    ports:
+      - "127.0.0.1:9093:9093"
+    logging: *logging
+
   grafana:
-    image: grafana/grafana:12.1.1
+    image: grafana/grafana:13.2.6
     restart: unless-stopped
     environment:
       PROMETHEUS_HOST: prometheus
@@ -123,4 +141,5 @@ volumes:
   relayer-second-data:
   postgres-data:
   prometheus-data:
+  alertmanager-data:
   grafana-data:

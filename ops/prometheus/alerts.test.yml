@@ -3,6 +3,17 @@ rule_files:
   - alerts.yml
 evaluation_interval: 1m
 tests:
+  - name: Watchdog always fires
+    interval: 1m
+    input_series: []
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: Watchdog
+        exp_alerts:
+          - exp_labels: { severity: none }
+            exp_annotations:
+              summary: This alert always fires, to show that alerts are being delivered
+              runbook: docs/guides/operate/runbook.md#watchdog
   - name: RelayerDown fires
     interval: 1m
     input_series:
@@ -64,6 +75,84 @@ tests:
             exp_annotations:
               summary: A relayer restarted at least three times in 30 minutes
               runbook: docs/guides/operate/runbook.md#relayerrestarts
+  - name: StateUnknown fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="StateUnknown",check="validator",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: StateUnknown
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: StateUnknown
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: StateUnknown, check: validator, chain: "56" }
+            exp_annotations:
+              summary: The state of the validator cannot be read, so its alerts cannot fire
+              runbook: docs/guides/operate/runbook.md#stateunknown
+      - eval_time: 40m
+        alertname: StateUnknown
+        exp_alerts: []
+  - name: DiskSpaceLow fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="DiskSpaceLow",check="disk",directory="/data"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: DiskSpaceLow
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: DiskSpaceLow
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: DiskSpaceLow, check: disk, directory: /data }
+            exp_annotations:
+              summary: The disk that holds /data is almost full
+              runbook: docs/guides/operate/runbook.md#diskspacelow
+      - eval_time: 40m
+        alertname: DiskSpaceLow
+        exp_alerts: []
+  - name: DiskFillingUp fires if 10 GB shrink by 7 GB a day
+    interval: 1m
+    input_series:
+      - series: relayer_disk_free_bytes{directory="/data"}
+        values: 10000000000-5000000x240
+      - series: relayer_disk_size_bytes{directory="/data"}
+        values: 40000000000x240
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: DiskFillingUp
+        exp_alerts: []
+      - eval_time: 3h
+        alertname: DiskFillingUp
+        exp_alerts:
+          - exp_labels: { severity: warning, directory: /data }
+            exp_annotations:
+              summary: The disk that holds /data will be full within three days
+              runbook: docs/guides/operate/runbook.md#diskfillingup
+  - name: DiskFillingUp is silent if 10 GB shrink by 1.4 GB a day
+    interval: 1m
+    input_series:
+      - series: relayer_disk_free_bytes{directory="/data"}
+        values: 10000000000-1000000x240
+      - series: relayer_disk_size_bytes{directory="/data"}
+        values: 40000000000x240
+    alert_rule_test:
+      - eval_time: 3h
+        alertname: DiskFillingUp
+        exp_alerts: []
+  - name: DiskFillingUp is silent while a new node fills a mostly empty disk
+    interval: 1m
+    input_series:
+      - series: relayer_disk_free_bytes{directory="/data"}
+        values: 39000000000-50000000x240
+      - series: relayer_disk_size_bytes{directory="/data"}
+        values: 40000000000x240
+    alert_rule_test:
+      - eval_time: 3h
+        alertname: DiskFillingUp
+        exp_alerts: []
   - name: StoreDown fires
     interval: 1m
     input_series:
@@ -216,24 +305,45 @@ tests:
             exp_annotations:
               summary: RPC endpoints of chain 56 returned different hashes for the same block
               runbook: docs/guides/operate/runbook.md#endpointdisagrees
-  - name: SenderBalanceLow fires
+  - name: SenderBalanceLow fires while the problem lasts
     interval: 1m
     input_series:
-      - series: relayer_sender_balance_wei{job="relayer",instance="relayer:7400",chain="56",account="0xa"}
-        values: 1e+16+0x240
-      - series: relayer_sender_balance_min_wei{job="relayer",instance="relayer:7400",chain="56"}
-        values: 2e+16+0x240
+      - series: relayer_problem{problem="SenderBalanceLow",check="balance",chain="56"}
+        values: _x5 1x30 stale
     alert_rule_test:
-      - eval_time: 6m
+      - eval_time: 3m
+        alertname: SenderBalanceLow
+        exp_alerts: []
+      - eval_time: 30m
         alertname: SenderBalanceLow
         exp_alerts:
-          - exp_labels:
-              severity: critical
-              instance: relayer:7400
-              chain: "56"
+          - exp_labels: { severity: critical, problem: SenderBalanceLow, check: balance, chain: "56" }
             exp_annotations:
               summary: The sender account's balance on chain 56 is low
               runbook: docs/guides/operate/runbook.md#senderbalancelow
+      - eval_time: 40m
+        alertname: SenderBalanceLow
+        exp_alerts: []
+  - name: SenderBalanceRunningOut gives the time left for the one sender of a site that has the problem
+    interval: 1m
+    input_series:
+      - series: relayer_sender_balance_left_seconds{service="keeper",chain="56"}
+        values: 93600x60
+      - series: relayer_sender_balance_left_seconds{service="sponsor",chain="56"}
+        values: 900000x60
+      - series: relayer_problem{problem="SenderBalanceRunningOut",service="keeper",chain="56"}
+        values: _x5 1x30
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SenderBalanceRunningOut
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SenderBalanceRunningOut
+        exp_alerts:
+          - exp_labels: { severity: warning, service: keeper, chain: "56" }
+            exp_annotations:
+              summary: The sender account's balance on chain 56 runs out in 1d 2h 0m 0s
+              runbook: docs/guides/operate/runbook.md#senderbalancerunningout
   - name: NoActiveSender fires
     interval: 1m
     input_series:
@@ -454,40 +564,157 @@ tests:
             exp_annotations:
               summary: A validator signed conflicting headers on lane 56>9700
               runbook: docs/guides/operate/runbook.md#equivocationseen
-  - name: ValidatorRemoved fires
+  - name: ValidatorRemoved fires with the deadline
     interval: 1m
     input_series:
-      - series: relayer_validator_status{job="relayer",instance="relayer:7400",chain="56"}
-        values: 2x9 4x230
+      - series: relayer_validator_return_deadline_timestamp_seconds{chain="56"}
+        values: 0x4 1800000000x30
+      - series: relayer_problem{problem="ValidatorRemoved",chain="56"}
+        values: _x5 1x30
     alert_rule_test:
-      - eval_time: 12m
+      - eval_time: 3m
+        alertname: ValidatorRemoved
+        exp_alerts: []
+      - eval_time: 6m
         alertname: ValidatorRemoved
         exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
+          - exp_labels: { severity: critical, chain: "56" }
             exp_annotations:
-              summary: This validator was jailed or slashed, or has left the validator set
+              summary: This validator was jailed or has left. Run validator:unjail before 2027-01-15 08:00:00 +0000 UTC
               runbook: docs/guides/operate/runbook.md#validatorremoved
-  - name: EpochEndsSoon fires
+  - name: ValidatorClosed fires while the problem lasts
     interval: 1m
     input_series:
-      - series: relayer_epoch_valid_until_timestamp_seconds{job="relayer",instance="relayer:7400",chain="56"}
-        values: 87000+0x240
+      - series: relayer_problem{problem="ValidatorClosed",check="validator",chain="56"}
+        values: _x5 1x30 stale
     alert_rule_test:
-      - eval_time: 25m
+      - eval_time: 3m
+        alertname: ValidatorClosed
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: ValidatorClosed
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: ValidatorClosed, check: validator, chain: "56" }
+            exp_annotations:
+              summary: This validator was slashed or closed
+              runbook: docs/guides/operate/runbook.md#validatorclosed
+      - eval_time: 40m
+        alertname: ValidatorClosed
+        exp_alerts: []
+  - name: ValidatorNotActive fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="ValidatorNotActive",check="validator",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ValidatorNotActive
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: ValidatorNotActive
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: ValidatorNotActive, check: validator, chain: "56" }
+            exp_annotations:
+              summary: This validator is not in the active set, so it earns no validator rewards
+              runbook: docs/guides/operate/runbook.md#validatornotactive
+      - eval_time: 40m
+        alertname: ValidatorNotActive
+        exp_alerts: []
+  - name: SignerReplaced fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="SignerReplaced",check="validator",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SignerReplaced
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SignerReplaced
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: SignerReplaced, check: validator, chain: "56" }
+            exp_annotations:
+              summary: This relayer does not hold its validator's registered signing key
+              runbook: docs/guides/operate/runbook.md#signerreplaced
+      - eval_time: 40m
+        alertname: SignerReplaced
+        exp_alerts: []
+  - name: SignerNotInSet fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="SignerNotInSet",check="signer set",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SignerNotInSet
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SignerNotInSet
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: SignerNotInSet, check: signer set, chain: "56" }
+            exp_annotations:
+              summary: This relayer's key is not in the signer set on chain 56
+              runbook: docs/guides/operate/runbook.md#signernotinset
+      - eval_time: 40m
+        alertname: SignerNotInSet
+        exp_alerts: []
+  - name: LivenessChecksMissed fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="LivenessChecksMissed",check="liveness checks",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: LivenessChecksMissed
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: LivenessChecksMissed
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: LivenessChecksMissed, check: liveness checks, chain: "56" }
+            exp_annotations:
+              summary: This validator is missing liveness checks, and may be jailed
+              runbook: docs/guides/operate/runbook.md#livenesschecksmissed
+      - eval_time: 40m
+        alertname: LivenessChecksMissed
+        exp_alerts: []
+  - name: QuorumWithoutReserve fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="QuorumWithoutReserve",check="quorum",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: QuorumWithoutReserve
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: QuorumWithoutReserve
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: QuorumWithoutReserve, check: quorum, chain: "56" }
+            exp_annotations:
+              summary: The quorum cannot tolerate another signer going offline
+              runbook: docs/guides/operate/runbook.md#quorumwithoutreserve
+      - eval_time: 40m
+        alertname: QuorumWithoutReserve
+        exp_alerts: []
+  - name: EpochEndsSoon fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="EpochEndsSoon",check="signer set",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: EpochEndsSoon
+        exp_alerts: []
+      - eval_time: 30m
         alertname: EpochEndsSoon
         exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
+          - exp_labels: { severity: critical, problem: EpochEndsSoon, check: signer set, chain: "56" }
             exp_annotations:
               summary: The signer set on chain 56 expires in less than a day
               runbook: docs/guides/operate/runbook.md#epochendssoon
+      - eval_time: 40m
+        alertname: EpochEndsSoon
+        exp_alerts: []
   - name: EpochStuck fires
     interval: 1m
     input_series:
@@ -576,23 +803,44 @@ tests:
             exp_annotations:
               summary: The rollup contract rejected a fraud proof
               runbook: docs/guides/operate/runbook.md#proofrejected
-  - name: RollupFrozen fires
+  - name: RollupFrozen fires while the problem lasts
     interval: 1m
     input_series:
-      - series: relayer_rollup_frozen{job="relayer",instance="relayer:7400",chain="56"}
-        values: 0x5 1x90
+      - series: relayer_problem{problem="RollupFrozen",check="rollup",chain="56"}
+        values: _x5 1x30 stale
     alert_rule_test:
-      - eval_time: 12m
+      - eval_time: 3m
+        alertname: RollupFrozen
+        exp_alerts: []
+      - eval_time: 30m
         alertname: RollupFrozen
         exp_alerts:
-          - exp_labels:
-              severity: critical
-              job: relayer
-              instance: relayer:7400
-              chain: "56"
+          - exp_labels: { severity: critical, problem: RollupFrozen, check: rollup, chain: "56" }
             exp_annotations:
               summary: The rollup is permanently frozen
               runbook: docs/guides/operate/runbook.md#rollupfrozen
+      - eval_time: 40m
+        alertname: RollupFrozen
+        exp_alerts: []
+  - name: RollupOverdue fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="RollupOverdue",check="rollup",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RollupOverdue
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: RollupOverdue
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: RollupOverdue, check: rollup, chain: "56" }
+            exp_annotations:
+              summary: The rollup is overdue, and can be frozen unless a batch is posted
+              runbook: docs/guides/operate/runbook.md#rollupoverdue
+      - eval_time: 40m
+        alertname: RollupOverdue
+        exp_alerts: []
   - name: RollupNotFollowed fires
     interval: 1m
     input_series:
@@ -648,6 +896,25 @@ tests:
             exp_annotations:
               summary: More than 100 re-executed batches have not been certified
               runbook: docs/guides/operate/runbook.md#batchesnotcertified
+  - name: SequencerCannotPost fires while the problem lasts
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="SequencerCannotPost",check="sequencer bond",chain="56"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SequencerCannotPost
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SequencerCannotPost
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: SequencerCannotPost, check: sequencer bond, chain: "56" }
+            exp_annotations:
+              summary: The sequencer has lost its bond or its admission, or is leaving
+              runbook: docs/guides/operate/runbook.md#sequencercannotpost
+      - eval_time: 40m
+        alertname: SequencerCannotPost
+        exp_alerts: []
   - name: BatchesNotPosted fires
     interval: 1m
     input_series:
@@ -1249,25 +1516,6 @@ tests:
       - eval_time: 20m
         alertname: ExitsNotFilled
         exp_alerts: []
-  - name: SenderBalanceLow fires for one of a site's two senders
-    interval: 1m
-    input_series:
-      - series: relayer_sender_balance_wei{instance="site",chain="56",service="sponsor"}
-        values: 1x60
-      - series: relayer_sender_balance_wei{instance="site",chain="56",service="sequencer"}
-        values: 9x60
-      - series: relayer_sender_balance_min_wei{instance="site",chain="56",service="sponsor"}
-        values: 5x60
-      - series: relayer_sender_balance_min_wei{instance="site",chain="56",service="sequencer"}
-        values: 5x60
-    alert_rule_test:
-      - eval_time: 10m
-        alertname: SenderBalanceLow
-        exp_alerts:
-          - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
-            exp_annotations:
-              summary: The sender account's balance on chain 56 is low
-              runbook: docs/guides/operate/runbook.md#senderbalancelow
   - name: FinalityStalled fires for a service that has seen no final block since its start
     interval: 1m
     input_series:

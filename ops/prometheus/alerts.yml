@@ -1,9 +1,18 @@
 # Each alert has a section in docs/guides/operate/runbook.md, and a test in alerts.test.yml that shows when it fires.
 # A counter with labels does not exist until its first event, which increase() therefore misses. Rules that must fire on
 # a single event also match series that have just appeared.
+# Rules that select relayer_problem have their thresholds in relayer/app/checks, which the status commands also use.
 groups:
   - name: process
     rules:
+      - alert: Watchdog
+        expr: >-
+          vector(1)
+        labels:
+          severity: none
+        annotations:
+          summary: "This alert always fires, to show that alerts are being delivered"
+          runbook: docs/guides/operate/runbook.md#watchdog
       - alert: RelayerDown
         expr: >-
           up{job=~"relayer.*"} == 0 or absent(up{job="relayer"})
@@ -30,6 +39,34 @@ groups:
         annotations:
           summary: "A relayer restarted at least three times in 30 minutes"
           runbook: docs/guides/operate/runbook.md#relayerrestarts
+      - alert: StateUnknown
+        expr: >-
+          relayer_problem{problem="StateUnknown"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state of the {{ $labels.check }} cannot be read, so its alerts cannot fire"
+          runbook: docs/guides/operate/runbook.md#stateunknown
+      - alert: DiskSpaceLow
+        expr: >-
+          relayer_problem{problem="DiskSpaceLow"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The disk that holds {{ $labels.directory }} is almost full"
+          runbook: docs/guides/operate/runbook.md#diskspacelow
+      - alert: DiskFillingUp
+        expr: >-
+          predict_linear(relayer_disk_free_bytes[6h], 3 * 86400) < 0
+          and relayer_disk_free_bytes < 0.4 * relayer_disk_size_bytes
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk that holds {{ $labels.directory }} will be full within three days"
+          runbook: docs/guides/operate/runbook.md#diskfillingup
       - alert: StoreDown
         expr: >-
           relayer_store_up == 0
@@ -106,13 +143,23 @@ groups:
           runbook: docs/guides/operate/runbook.md#endpointdisagrees
       - alert: SenderBalanceLow
         expr: >-
-          min by (instance, service, chain) (relayer_sender_balance_wei) < on (instance, service, chain) relayer_sender_balance_min_wei
+          relayer_problem{problem="SenderBalanceLow"} == 1
         for: 5m
         labels:
           severity: critical
         annotations:
           summary: "The sender account's balance on chain {{ $labels.chain }} is low"
           runbook: docs/guides/operate/runbook.md#senderbalancelow
+      - alert: SenderBalanceRunningOut
+        expr: >-
+          relayer_sender_balance_left_seconds
+          and on (instance, service, chain) relayer_problem{problem="SenderBalanceRunningOut"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The sender account's balance on chain {{ $labels.chain }} runs out in {{ $value | humanizeDuration }}"
+          runbook: docs/guides/operate/runbook.md#senderbalancerunningout
       - alert: NoActiveSender
         expr: >-
           sum by (chain, account) (relayer_sending) == 0
@@ -221,15 +268,69 @@ groups:
           runbook: docs/guides/operate/runbook.md#equivocationseen
       - alert: ValidatorRemoved
         expr: >-
-          relayer_validator_status >= 4
+          relayer_validator_return_deadline_timestamp_seconds
+          and on (instance, service, chain) relayer_problem{problem="ValidatorRemoved"} == 1
         labels:
           severity: critical
         annotations:
-          summary: "This validator was jailed or slashed, or has left the validator set"
+          summary: "This validator was jailed or has left. Run validator:unjail before {{ $value | humanizeTimestamp }}"
           runbook: docs/guides/operate/runbook.md#validatorremoved
+      - alert: ValidatorClosed
+        expr: >-
+          relayer_problem{problem="ValidatorClosed"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "This validator was slashed or closed"
+          runbook: docs/guides/operate/runbook.md#validatorclosed
+      - alert: ValidatorNotActive
+        expr: >-
+          relayer_problem{problem="ValidatorNotActive"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "This validator is not in the active set, so it earns no validator rewards"
+          runbook: docs/guides/operate/runbook.md#validatornotactive
+      - alert: SignerReplaced
+        expr: >-
+          relayer_problem{problem="SignerReplaced"} == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "This relayer does not hold its validator's registered signing key"
+          runbook: docs/guides/operate/runbook.md#signerreplaced
+      - alert: SignerNotInSet
+        expr: >-
+          relayer_problem{problem="SignerNotInSet"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "This relayer's key is not in the signer set on chain {{ $labels.chain }}"
+          runbook: docs/guides/operate/runbook.md#signernotinset
+      - alert: LivenessChecksMissed
+        expr: >-
+          relayer_problem{problem="LivenessChecksMissed"} == 1
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "This validator is missing liveness checks, and may be jailed"
+          runbook: docs/guides/operate/runbook.md#livenesschecksmissed
+      - alert: QuorumWithoutReserve
+        expr: >-
+          relayer_problem{problem="QuorumWithoutReserve"} == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The quorum cannot tolerate another signer going offline"
+          runbook: docs/guides/operate/runbook.md#quorumwithoutreserve
       - alert: EpochEndsSoon
         expr: >-
-          relayer_epoch_valid_until_timestamp_seconds - time() < 86400
+          relayer_problem{problem="EpochEndsSoon"} == 1
         for: 10m
         labels:
           severity: critical
@@ -283,12 +384,21 @@ groups:
           runbook: docs/guides/operate/runbook.md#proofrejected
       - alert: RollupFrozen
         expr: >-
-          relayer_rollup_frozen > 0
+          relayer_problem{problem="RollupFrozen"} == 1
         labels:
           severity: critical
         annotations:
           summary: "The rollup is permanently frozen"
           runbook: docs/guides/operate/runbook.md#rollupfrozen
+      - alert: RollupOverdue
+        expr: >-
+          relayer_problem{problem="RollupOverdue"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The rollup is overdue, and can be frozen unless a batch is posted"
+          runbook: docs/guides/operate/runbook.md#rollupoverdue
       - alert: RollupNotFollowed
         expr: >-
           time() - relayer_last_progress_timestamp_seconds{part="rollup"} > 600
@@ -328,6 +438,15 @@ groups:
         annotations:
           summary: "More than 100 re-executed batches have not been certified"
           runbook: docs/guides/operate/runbook.md#batchesnotcertified
+      - alert: SequencerCannotPost
+        expr: >-
+          relayer_problem{problem="SequencerCannotPost"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The sequencer has lost its bond or its admission, or is leaving"
+          runbook: docs/guides/operate/runbook.md#sequencercannotpost
       - alert: BatchesNotPosted
         expr: >-
           (relayer_l2_batch{stage="sealed"} - on (instance) relayer_l2_batch{stage="posted"}) > 0

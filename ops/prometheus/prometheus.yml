@@ -5,11 +5,10 @@ global:
 rule_files:
   - alerts.yml
 
-# Alerts are visible in Prometheus and Grafana. To receive notifications, run an Alertmanager and configure it here:
-# alerting:
-#   alertmanagers:
-#     - static_configs:
-#         - targets: ["alertmanager:9093"]
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["alertmanager:9093"]
 
 scrape_configs:
   - job_name: relayer

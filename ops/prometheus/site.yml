@@ -1,10 +1,15 @@
-# Prometheus configuration for a site. See prometheus.yml for how to add an Alertmanager.
+# Prometheus configuration for a site.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
 
 rule_files:
   - alerts.yml
+
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["127.0.0.1:9093"]
 
 scrape_configs:
   # The sequencer and the sponsor export the same metrics as a relayer. This job name applies the same alerts to them.

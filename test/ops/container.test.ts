@@ -9,6 +9,7 @@ const OPERATORS_OWN = [
   "./relayer.yaml",
   "./relayer-api.yaml",
   "./site.yaml",
+  "./alertmanager.yml",
   "./keys",
   "./keys/token-secret",
   "./data",
@@ -73,7 +74,7 @@ describe("Dockerfile", () => {
   it("runs as nobody special, from an image of a long-term release that hosted CI tests", async () => {
     const text = await dockerfile();
     expect(text).to.match(/^USER node$/m);
-    const [, major = ""] = /^ARG NODE_IMAGE=node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
+    const [, major = ""] = /^FROM node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
     expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"`);
   });
 });
@@ -83,6 +84,10 @@ describe("The containers of a site", () => {
     const { services } = await compose("compose.site.yaml");
     for (const [name, service] of Object.entries(services)) expect(service.network_mode, name).to.equal("host");
     expect(services.prometheus?.command).to.include("--web.listen-address=127.0.0.1:9090");
+    expect(services.alertmanager?.command).to.include.members([
+      "--web.listen-address=127.0.0.1:9093",
+      "--cluster.listen-address=",
+    ]);
     expect(services.grafana?.environment).to.include({ GF_SERVER_HTTP_ADDR: "127.0.0.1" });
   });
 });
@@ -121,6 +126,16 @@ for (const { file, guide, open } of FILES)
           if (!port.startsWith("127.0.0.1:")) expect(`${name} ${port}`).to.match(open);
         }
       }
+    });
+
+    it("runs the Alertmanager to which its Prometheus sends alerts", async () => {
+      const { prometheus, alertmanager } = (await compose(file)).services;
+      const [, name] = /--config\.file=\/etc\/prometheus\/(\S+)/.exec(prometheus?.command?.join(" ") ?? "") ?? [];
+      const host = alertmanager?.network_mode === "host" ? "127.0.0.1" : "alertmanager";
+      expect(alertmanager?.image).to.match(/^prom\/alertmanager:/);
+      expect(parse(await readFile(`ops/prometheus/${name}`, "utf8"))).to.have.deep.property("alerting", {
+        alertmanagers: [{ static_configs: [{ targets: [`${host}:9093`] }] }],
+      });
     });
 
     it("pins every image to a version", async () => {

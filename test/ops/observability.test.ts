@@ -1,11 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
+import { PROBLEMS } from "../../relayer/app/checks/stateCheck";
 import { anchorOf } from "../../tools/docs/markdown";
 import { problemsOf, servedMetrics } from "./promql";
 
 const DOCUMENT = "docs/guides/operate/runbook.md";
 const SEVERITIES = ["critical", "warning"];
+/** The dead man's switch, which always fires and notifies nobody. */
+const WATCHDOG = "Watchdog";
 
 interface Rule {
   readonly alert: string;
@@ -41,6 +44,13 @@ describe("ops/prometheus/alerts.yml", () => {
     for (const { alert, expr } of await rules()) expect(problemsOf(expr, served), alert).to.deep.equal([]);
   });
 
+  it("has an alert for each problem that status reports, and selects no other problem", async () => {
+    const selected = (await rules()).flatMap(({ alert, expr }) =>
+      Array.from(expr.matchAll(/problem="(\w+)"/g), ([, problem]) => `${alert}: ${problem}`),
+    );
+    expect(selected).to.have.members(PROBLEMS.map((name) => `${name}: ${name}`));
+  });
+
   it("compares series of one service, since a site serves those of several as one instance", async () => {
     const comparisons = (await rules()).flatMap(({ expr }) => expr.match(/[<>-] on \([^)]*chain[^)]*\)/g) ?? []);
     expect(comparisons).not.to.be.empty;
@@ -50,7 +60,7 @@ describe("ops/prometheus/alerts.yml", () => {
   it("has a severity, a summary and the document's section for each alert, no name twice", async () => {
     const all = await rules();
     for (const { alert, labels, annotations } of all) {
-      expect(SEVERITIES, alert).to.include(labels.severity);
+      expect(alert === WATCHDOG ? ["none"] : SEVERITIES, alert).to.include(labels.severity);
       expect(annotations.summary, alert).not.to.equal("");
       expect(annotations.runbook).to.equal(`${DOCUMENT}#${anchorOf(alert)}`);
     }
@@ -68,7 +78,7 @@ describe("ops/prometheus/alerts.yml", () => {
       new Set(cases.filter(({ exp_alerts }) => exp_alerts.length > 0 === fires).map(({ alertname }) => alertname));
     const names = (await rules()).map(({ alert }) => alert);
     expect([...named(true)]).to.have.members(names);
-    expect([...named(false)]).to.have.members(names);
+    expect([...named(false), WATCHDOG]).to.have.members(names);
   });
 
   it("has a section of the operator's document for each alert, and no section is of none", async () => {
