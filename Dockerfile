@@ -1,8 +1,9 @@
 # The image contains only the programs from the release archive, without sources, compilers or development packages.
 # docs/guides/operate/run-validator.md explains how to use it, and how far this file has been tested.
-ARG NODE_IMAGE=node:24.11.1-bookworm-slim
+# Dependabot updates this tag. It would not see one in a build argument.
+FROM node:26.13.1-trixie-slim AS base
 
-FROM ${NODE_IMAGE} AS build
+FROM base AS build
 WORKDIR /source
 COPY package.json package-lock.json .npmrc ./
 # No install scripts are needed. On ARM, secp256k1 has no prebuilt binary, so its slower JavaScript fallback is used.
@@ -20,21 +21,25 @@ COPY tools/release tools/release
 RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1 \
   && find /app/ops -mindepth 1 ! -name haproxy.cfg -delete
 
-# A site's reverse proxy, with Debian's current builds of HAProxy and lego. compose.site.yaml uses this stage.
-FROM ${NODE_IMAGE} AS proxy
-RUN apt-get update && apt-get upgrade -y \
-  && apt-get install -y --no-install-recommends ca-certificates haproxy lego libcap2-bin \
-  && setcap cap_net_bind_service=+ep /usr/sbin/haproxy && rm -r /var/lib/apt/lists/*
+# The programs need no package manager, and the packages that npm bundles often have security advisories of their own.
+FROM base AS runtime
+RUN apt-get update && apt-get upgrade -y && rm -r /var/lib/apt/lists/* \
+  && rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx
 ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps
 WORKDIR /app
+
+# A site's reverse proxy, with Debian's current builds of HAProxy and lego. compose.site.yaml uses this stage.
+FROM runtime AS proxy
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates haproxy lego libcap2-bin \
+  && setcap cap_net_bind_service=+ep /usr/sbin/haproxy && rm -r /var/lib/apt/lists/*
 COPY --from=build /app .
 USER node
 ENTRYPOINT ["node", "dist/bin/site.js"]
 CMD ["proxy", "--config", "/config/site.yaml"]
 
-FROM ${NODE_IMAGE}
-ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps HEALTH_PORT=7400
-WORKDIR /app
+# The relayer and the site. This is the default stage.
+FROM runtime AS programs
+ENV HEALTH_PORT=7400
 COPY --from=build /app .
 # Relative paths in the configuration are resolved against its directory, so the keys and data are mounted in /config.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config

@@ -39,6 +39,16 @@ const START_TIMEOUT_MS = 180_000;
 const HEALTH_POLL_MS = 250;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
+/**
+ * A command that runs Node.js in the container image, with this machine's network and the repository's `.data` folder.
+ * If it is set, the programs in the image run instead of the local build. `.github/workflows/image.yml` uses this.
+ */
+const CONTAINER_NODE = process.env.CONTAINER_NODE?.trim().split(/\s+/);
+
+const commandOf = async (program: keyof typeof COMMANDS): Promise<readonly string[]> =>
+  CONTAINER_NODE === undefined
+    ? [process.execPath, await builtProgram(program)]
+    : [...CONTAINER_NODE, `dist/bin/${program}.js`];
 
 /**
  * Starts the built relayer or site as a child process. Its configuration and log are written to the process's folder.
@@ -67,7 +77,7 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(operator, [await builtProgram(program), ...command, "--config", config], died);
+      running ??= await run(operator, [...(await commandOf(program)), ...command, "--config", config], died);
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),
@@ -86,13 +96,13 @@ interface Running {
 
 async function run(
   { name, url, directory, preload }: ProcessPlace,
-  args: readonly string[],
+  [executable = "", ...args]: readonly string[],
   died: () => void,
 ): Promise<Running> {
   const logPath = join(directory, "relayer.log");
   // Worker threads also load the modules in `NODE_OPTIONS`. Overriding it drops any options inherited from Hardhat.
   const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
-  const child = spawn(process.execPath, args, {
+  const child = spawn(executable, args, {
     cwd: REPOSITORY,
     env: { ...process.env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
     stdio: ["ignore", "pipe", "pipe"],

@@ -12,6 +12,9 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
 
+  image:
+    uses: ./.github/workflows/image.yml
+
   build:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
@@ -54,7 +57,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs none of the project's code or dependencies.
   publish:
-    needs: [check, build]
+    needs: [check, image, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

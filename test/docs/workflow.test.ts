@@ -52,6 +52,18 @@ async function workflows() {
   );
 }
 
+describe("Dependabot", () => {
+  it("holds back each package that CONTRIBUTING.md holds back", async () => {
+    const [, list = ""] = /back on purpose:\n\n(.*?)\n\n/s.exec(await readFile("CONTRIBUTING.md", "utf8")) ?? [];
+    const held = Array.from(list.matchAll(/\*\*`([^`]+)`\*\*/g), ([, name]) => name);
+    const { updates } = parse(await readFile(".github/dependabot.yml", "utf8")) as {
+      readonly updates: readonly { readonly ignore?: readonly { readonly "dependency-name": string }[] }[];
+    };
+    expect(held).not.to.be.empty;
+    expect(updates[0]?.ignore?.map((each) => each["dependency-name"])).to.include.members(["hardhat", ...held]);
+  });
+});
+
 describe("The workflows of hosted CI", () => {
   it("run scripts that package.json has, `check` and `test:e2e` among them", async () => {
     const { scripts } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
