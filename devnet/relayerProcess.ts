@@ -80,7 +80,8 @@ export async function startRelayerProcess(
       running ??= await run(operator, [...(await commandOf(program)), ...command, "--config", config], died);
     },
     stop: () => end("SIGTERM"),
-    kill: () => end("SIGKILL"),
+    // A container's client cannot forward SIGKILL, so the program would keep running.
+    kill: () => end(CONTAINER_NODE === undefined ? "SIGKILL" : "SIGTERM"),
     signal: (wanted) => running?.signal(wanted),
     directory,
     isRunning: () => running !== undefined,

@@ -2,9 +2,11 @@ import { formatEther } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { isoTime } from "../../../runtime/isoTime";
 import type { ChainAccess } from "../chainAccess";
-import { PAY_BOND } from "../status/layer2Status";
-import { rollupService } from "../status/rollupService";
+import { rollupService } from "./rollupService";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
+
+/** Command that pays a poster's bond. */
+export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTORE set to the sender's keystore";
 
 /** Checks that the rollup is not frozen, and that its batches are posted on time. */
 export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {

@@ -29,7 +29,7 @@ async function watch(check: StateCheck, { metrics, log, clock }: WatchDeps, sign
   const current = new Map<Problem["name"], number>();
   const about = (problem: Problem["name"]) => ({ problem, check: check.name, ...check.labels });
   while (!signal.aborted) {
-    const { problems, record } = await runCheck(check, signal);
+    const { summary, problems, record } = await runCheck(check, signal);
     if (signal.aborted) return;
     try {
       await record?.(metrics);
@@ -40,7 +40,7 @@ async function watch(check: StateCheck, { metrics, log, clock }: WatchDeps, sign
       metrics.problem.set(about(name), 1);
       if (clock.monotonic() < (current.get(name) ?? -Infinity) + REMINDER_MS) continue;
       current.set(name, clock.monotonic());
-      log.warn({ ...about(name), alert: true, detail: message }, "problem needs the operator");
+      log.warn({ ...about(name), alert: true, summary, detail: message }, "problem needs the operator");
     }
     // A failed reading does not show that a problem has ended, so an RPC outage must not resolve its alert.
     const found = problems.map(({ name }) => name);

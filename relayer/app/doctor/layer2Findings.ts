@@ -13,8 +13,8 @@ import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { firstBatch, type PosterView } from "../../layer2/contract/rollupCalls";
 import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
-import { PAY_BOND } from "../status/layer2Status";
-import { rollupService } from "../status/rollupService";
+import { PAY_BOND } from "../checks/rollupChecks";
+import { rollupService } from "../checks/rollupService";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 
 const FIRST_BLOCK =

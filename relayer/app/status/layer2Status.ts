@@ -10,9 +10,6 @@ import type { Store } from "../../store/store";
 /** The number of most recent batches that are checked for a certificate. */
 const CHECKED_BATCHES = 32n;
 
-/** Command that pays a poster's bond. */
-export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTORE set to the sender's keystore";
-
 /** The status lines for a rollup, and the problems that need the operator's attention (`needs`). */
 export interface RollupReport {
   readonly lines: readonly string[];

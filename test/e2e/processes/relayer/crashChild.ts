@@ -69,6 +69,7 @@ class Fuse {
       attestations: this.around(all.attestations),
       deliveries: this.around(all.deliveries),
       transactions: this.around(all.transactions),
+      balances: all.balances,
       leases: all.leases,
       channels: this.around(all.channels),
       rollup: this.around(all.rollup),

@@ -7,7 +7,7 @@ import { stringify } from "yaml";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
 import { isoTime } from "../../../../runtime/isoTime";
 import { KeySigner } from "../../../../runtime/config/keystore";
-import { PAY_BOND } from "../../../../relayer/app/status/layer2Status";
+import { PAY_BOND } from "../../../../relayer/app/checks/rollupChecks";
 import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
