@@ -1,4 +1,4 @@
-import { Signature, TypedDataEncoder, recoverAddress, type TypedDataDomain } from "ethers";
+import { N, Signature, TypedDataEncoder, recoverAddress, type TypedDataDomain } from "ethers";
 
 /**
  * A lane header, which validators sign. It is the source gateway's state for one lane at the end of a finalized block.
@@ -59,9 +59,12 @@ export function rotationDigest(rotation: Rotation, target: Target): string {
 }
 
 /**
- * Recovers the signer's address from a 64-byte EIP-2098 signature. Throws if the signature is malformed or has a high
- * `s` value.
+ * Recovers the signer's address from a 64-byte EIP-2098 signature. Throws if the signature is malformed, or if its
+ * `s` exceeds half the curve's order, which the contracts reject (EIP-2).
  */
 export function recoverSigner(digest: string, compact: string): string {
-  return recoverAddress(digest, Signature.from(compact));
+  const signature = Signature.from(compact);
+  // ethers accepts every `s` below 2^255. A signer can choose its key so that a prepared signature falls into that gap.
+  if (BigInt(signature.s) > N / 2n) throw new Error("The signature's s value is too high.");
+  return recoverAddress(digest, signature);
 }

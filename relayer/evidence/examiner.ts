@@ -6,7 +6,6 @@ import { HomeVerifier } from "./homeVerifier";
 import { isReproduced, storedConflicts } from "./ownRecords";
 import { OFFENSES, equivocations, type Proof } from "./proofs";
 import { RemoteVerifier } from "./remoteVerifier";
-import { hasLowS } from "./statements";
 import type { Offense, Validator, Verifier } from "./verifier";
 
 /**
@@ -164,7 +163,7 @@ async function findOffense(
 ): Promise<Findings> {
   const [liable, cleared, canonical]: [Statement[], Statement[], Statement[]] = [[], [], []];
   for (const statement of [...related, ...statements]) {
-    const liability = hasLowS(statement.signature) ? await verifier.isLiable(statement) : "no";
+    const liability = await verifier.isLiable(statement);
     if (liability === "yes") liable.push(statement);
     else if (liability === "no" && statements.includes(statement)) cleared.push(statement);
   }

@@ -16,6 +16,9 @@ import { StoreScanner } from "./scanners/storeScanner";
 const POLL_MS = 10_000;
 const PEER_POLL_MS = 60_000;
 
+/** The parts of a relayer's context that misbehavior detection uses. */
+export type EvidenceContext = Omit<Context, "senderKey" | "signerMonitor">;
+
 /** One background loop of misbehavior detection. */
 export interface EvidenceLoop {
   readonly part: "evidence scanner" | "evidence examiner" | "evidence reporter";
@@ -39,7 +42,7 @@ export function startEvidence(context: Context): Role {
 }
 
 /** Returns the loops that a process runs. It has none unless one of its roles handles validators' signatures. */
-export function evidenceLoops(context: Context): readonly EvidenceLoop[] {
+export function evidenceLoops(context: EvidenceContext): readonly EvidenceLoop[] {
   const { config, peers, txManagers } = context;
   const { attestor, deliverer, certifier, challenger } = config.roles;
   if (!(attestor || deliverer || certifier || challenger)) return [];
@@ -64,7 +67,7 @@ export function evidenceLoops(context: Context): readonly EvidenceLoop[] {
   return [...loops, { part: "evidence reporter", pollMs: POLL_MS, step: report }];
 }
 
-function depsOf({ config, readers, signers, store, clock, log, metrics }: Context): EvidenceDeps {
+function depsOf({ config, readers, signers, store, clock, log, metrics }: EvidenceContext): EvidenceDeps {
   const chains = config.chains.map(({ chainId, gateway, registry }) => ({
     ...{ chainId, gateway, registry, reader: readers.get(chainId) as Reader },
     rollup: config.rollup?.chainId === chainId ? config.rollup.address : undefined,

@@ -281,4 +281,16 @@ export const MIGRATIONS: readonly Migration[] = [
     name: "BLS keys of followed epochs",
     statements: [`alter table followed_epochs add column bls_keys text not null default '[]'`],
   },
+  {
+    name: "balance samples",
+    statements: [
+      `create table balance_samples (
+        chain_id bigint not null,
+        account text not null,
+        sampled_at bigint not null,
+        balance text not null,
+        primary key (chain_id, account, sampled_at)
+      )`,
+    ],
+  },
 ];

@@ -1,10 +1,13 @@
 import { ChainAccess } from "../../relayer/app/chainAccess";
+import { balanceCheck } from "../../relayer/app/checks/balanceCheck";
+import { watchChecks } from "../../relayer/app/checks/watchChecks";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { SignerMetrics } from "../../runtime/metrics/signerMetrics";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
@@ -31,6 +34,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     const deps = await openKeeper(config, log, clock, closables);
     const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
     serveMetrics(api, deps.registry);
+    const metrics = new CheckMetrics(deps.registry);
     const closing = new AbortController();
     const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
     for (const { contract, addRoutes, open } of JOBS) {
@@ -48,8 +52,11 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
       await workers.at(-1)?.round(ready);
     };
+    const { balances } = deps.store;
+    const checks = [balanceCheck(new ChainAccess(config.chain), deps.txManager.address, { balances, clock })];
     const parts = [
       (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
+      (signal: AbortSignal) => watchChecks(checks, { metrics, log, clock }, signal),
       (signal: AbortSignal) => deps.signerMonitor.run(signal),
     ];
     return { address: await listen(api, config, "keeper.port"), parts, closables };

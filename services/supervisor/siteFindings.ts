@@ -9,13 +9,14 @@ import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
 import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
-import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
+import { layer2Findings } from "../../relayer/app/doctor/layer2Findings";
 import { listedFinding, transactionFinding, typedDataFinding } from "../../relayer/app/doctor/remoteKeyFindings";
 import { fallbackWarnings } from "../../relayer/app/hardForks";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
 import { servicesOf } from "./services";
+import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
@@ -161,18 +162,15 @@ async function fallbackFindings({ chains, monitor }: SiteConfig): Promise<readon
   return fallbackWarnings(chains, metrics?.text ?? "").map((detail) => ({ ...check, detail }));
 }
 
-/** Checks a running site: its services, its timeouts, the rollup, the quorum and its remote signers. */
+/** Checks a running site: its services, its timeouts, its remote signers, and every state that costs money. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const report = await siteReport(site);
   return [
     ...(await serviceFindings(site, report)),
     ...(await fallbackFindings(site)),
     ...(report && site.sequencer ? [await timeoutsFinding(await readTimeoutStatus(site.sequencer.api))] : []),
-    ...(await Promise.all([
-      servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),
-      quorumFinding(site, signal),
-      ...listedFindings(site, signal),
-    ])),
+    ...(await checkFindings(site, signal)),
+    ...(await Promise.all(listedFindings(site, signal))),
   ];
 }
 

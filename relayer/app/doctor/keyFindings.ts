@@ -8,8 +8,8 @@ import {
   type KeySource,
   type LocalKeySource,
 } from "../../../runtime/config/keystore";
+import { RESERVE_GAS } from "../checks/balanceCheck";
 import { readKeyRotation } from "../keyRotation";
-import { RESERVE_GAS } from "../monitor";
 import { fail, find, type Finding } from "./finding";
 import { transactionFinding, typedDataFinding } from "./remoteKeyFindings";
 

@@ -14,7 +14,7 @@ import type { Finding } from "../doctor/finding";
 import { providerWarnings } from "../doctor/providerWarnings";
 import { candidateBlock, type CandidateBlock } from "../doctor/trustedBlockFinding";
 import { parseConfig } from "../loadConfig";
-import { RESERVE_GAS } from "../monitor";
+import { RESERVE_GAS } from "../checks/balanceCheck";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { stringify } from "yaml";
 import { loadConfig } from "../../../relayer/app/loadConfig";
 import { relayerBackupPlan } from "../../../relayer/app/relayerData";
-import { KeySigner, loadPrivateKey, writeKeystore, type KeySource } from "../../../runtime/config/keystore";
+import { KeySigner, loadPrivateKey, writeKeystore, type LocalKeySource } from "../../../runtime/config/keystore";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { opposite } from "../../../relayer/cassini/lane";
@@ -33,7 +33,7 @@ async function backUpOperator({ name, database }: Operator): Promise<string> {
 /** Restores a backup in an empty folder, checks that its key is the operator's, and returns the database's path. */
 async function restoreOperator({ signer, database }: Operator, backup: string): Promise<string> {
   const config = loadConfig(await restoreElsewhere(backup), {});
-  const key = await loadPrivateKey(config.signer as KeySource, { prompt: undefined, warn: () => undefined });
+  const key = await loadPrivateKey(config.signer as LocalKeySource, { prompt: undefined, warn: () => undefined });
   expect(new KeySigner(key).address).to.equal(signer.address);
   expect(config.store).not.to.deep.equal({ sqlite: database });
   return (config.store as { readonly sqlite: string }).sqlite;

@@ -229,7 +229,7 @@ describe("A relayer that sees a validator misbehave", () => {
       scene.served.push({ ...content, signer: key.address, signature: concat([r, toBeHex(s, 32)]) });
       await relayer.scan();
       await relayer.run("evidence examiner");
-      expect(await relayer.store.evidence.candidates(key.address, 2n ** 62n)).to.have.length(1);
+      expect(await relayer.store.evidence.candidates(key.address, 2n ** 62n)).to.deep.equal([]);
       expect(await relayer.detect()).to.deep.equal([]);
       serve(key, rotation(REMOTE, 8n));
       await relayer.detect();

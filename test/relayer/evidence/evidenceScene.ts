@@ -13,10 +13,10 @@ import { SharedLogs } from "../../../relayer/cassini/watcher/sharedLogs";
 import { Watcher } from "../../../relayer/cassini/watcher/watcher";
 import type { ChainConfig, RelayerConfig } from "../../../relayer/config/config";
 import { RECHECK_SECONDS } from "../../../relayer/evidence/examiner";
-import { evidenceLoops, type EvidenceLoop } from "../../../relayer/evidence/startEvidence";
+import { evidenceLoops, type EvidenceContext, type EvidenceLoop } from "../../../relayer/evidence/startEvidence";
 import { formatEvidence } from "../../../relayer/evidence/statements";
 import { PeerList } from "../../../relayer/role/peerList";
-import type { Context, Reader } from "../../../relayer/role/role";
+import type { Reader } from "../../../relayer/role/role";
 import { digestOf, kindOf, type Content, type Statement } from "../../../relayer/store/statement";
 import { Store } from "../../../relayer/store/store";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
@@ -164,7 +164,7 @@ export class TestRelayer {
       ...{ ...access, signer: accountOf(sender), store: store.transactions, clock: realClock },
       ...{ fees: { maxGasPrice: 100_000_000_000n }, pollMs: 5 },
     });
-    const context: Context = {
+    const context: EvidenceContext = {
       ...{ config, store, metrics, clock: scene, peers: new PeerList(config) },
       log: createLog({ operator: "one", level: "silent" }, { write: () => undefined }),
       signers: key === undefined ? [] : [new KeySigner(key.privateKey)],
