@@ -129,7 +129,8 @@ export class RollupRunner {
     await Promise.all([
       loop("node", (until) => this.steps.runExclusive(() => this.follow(until))),
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
-      ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
+      ...(certifier === undefined ? [] : [loop("certifier", async (until) => this.running?.certifier?.step(until))]),
+      ...(certifier === undefined ? [] : [loop("certifier", (until) => this.collectAndSubmit(until))]),
     ]);
     // Save on shutdown, so that the next start does not have to re-execute the last minute of batches.
     await this.node?.replica.save(true).catch((error: unknown) => emit({ kind: "failed", part: "node", error }));
@@ -154,7 +155,7 @@ export class RollupRunner {
     await whileSending(txManager, async (term) => this.running?.challenger?.step(term), signal);
   }
 
-  private async certify(signal: AbortSignal): Promise<void> {
+  private async collectAndSubmit(signal: AbortSignal): Promise<void> {
     const { running } = this;
     if (running?.certifier === undefined) return;
     const { node, certifier, epochs, collectors } = running;
@@ -168,7 +169,7 @@ export class RollupRunner {
     for (const { reason } of (await Promise.allSettled(asked)).filter((each) => each.status === "rejected")) {
       if (!signal.aborted) emit({ kind: "failed", part: "certificate collector", error: reason });
     }
-    await certifier.step(signal);
+    await certifier.submit(signal);
   }
 
   private async assemble(signal: AbortSignal): Promise<Running> {

@@ -42,12 +42,15 @@ export interface CertifierKey {
  * Signs certificates for batches that this node has re-executed, and submits them to the rollup contract once a quorum
  * of validators has signed. A certificate covers all earlier batches, so only the newest batch with a quorum is
  * submitted.
+ *
+ * Run `step` and `submit` in separate loops. They use different keys, and either one can be unavailable.
  */
 export class Certifier {
   /** The pending batches that have already been signed, as `hash:epoch` keys. */
   private signed = new Set<string>();
   /** Highest batch known to be certified on chain. */
   private certifiedTo = -1n;
+  private isRefreshed = false;
   private turn: { readonly hash: string; readonly since: number } | undefined;
 
   constructor(
@@ -74,22 +77,30 @@ export class Certifier {
     return newest.filter(({ batch }) => batch.number > 0n && batch.number > this.certifiedTo);
   }
 
+  /** Signs the pending batches that this validator has not signed yet. */
   async step(signal: AbortSignal): Promise<void> {
     const { node, epochs } = this.deps;
     const { at } = node;
     if (at === undefined || at.head.frozen) return;
     await this.refresh(at, signal);
+    this.isRefreshed = true;
     const { pending } = this;
     if (pending.length === 0) return;
+    await this.sign(pending, await epochs.current(at.block, signal), signal);
+  }
+
+  /**
+   * Submits the newest pending batch that has a quorum if it is this validator's turn, and waits for the transaction's
+   * outcome. That wait lasts for as long as the sender's remote signer is unavailable.
+   */
+  async submit(signal: AbortSignal): Promise<void> {
+    const { node, epochs, txManager } = this.deps;
+    const { at } = node;
+    if (txManager === undefined || at === undefined || at.head.frozen) return;
+    // Until `step` has run, batches that were certified before a restart would still count as pending.
+    if (!this.isRefreshed || this.pending.length === 0) return;
     const set = await epochs.current(at.block, signal);
-    const { txManager } = this.deps;
-    try {
-      await this.sign(pending, set, signal);
-    } finally {
-      // The other validators' signatures may form a quorum even while this validator's remote signer is unavailable.
-      if (txManager !== undefined)
-        await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
-    }
+    await whileSending(txManager, (term) => this.send(txManager, this.pending, set, term), signal);
   }
 
   /** Returns this validator's key in a signer set, or undefined if it is not a member. */

@@ -62,6 +62,7 @@ describe("certifiers of a rollup", () => {
       staggerMs: 0,
     });
     await sending.step(rig.signal);
+    await sending.submit(rig.signal);
     expect(await rollup.isCertified(layer2.latest.hash)).to.equal(false);
 
     for (const store of stores) {
@@ -78,8 +79,8 @@ describe("certifiers of a rollup", () => {
       });
       await collector.step(rig.signal);
     }
-    await sending.step(rig.signal);
-    await sending.step(rig.signal);
+    await sending.submit(rig.signal);
+    await sending.submit(rig.signal);
     const logs = await rollup.queryFilter(rollup.filters.BatchCertified());
     // The newest certificate covers the batches before it.
     expect(logs.map(({ args }) => [...args])).to.deep.equal([[2n, layer2.latest.hash, 1n]]);
@@ -105,7 +106,41 @@ describe("certifiers of a rollup", () => {
       signers: [{ address: own!.address, sign }],
     });
     expect(await codeOf(certifier.step(rig.signal))).to.equal("SIGNER_UNAVAILABLE");
+    await certifier.submit(rig.signal);
     expect(await fixture.rollup.isCertified(layer2.latest.hash)).to.equal(true);
+  });
+
+  it("keep signing while their transaction waits for the sender's remote signer", async () => {
+    const { fixture, layer2 } = await loadFixture(twoBatches);
+    const rig = await ChallengerRig.start(fixture);
+    await rig.node.step(rig.signal);
+    const { node, reader, store } = rig;
+    const target = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
+    const keys = fixture.wallets.map(({ privateKey }) => new KeySigner(privateKey));
+    const certificate = { batchHash: layer2.latest.hash, number: 2n, epoch: 1n };
+    for (const key of keys) await store.rollup.sign(target, certificate, key);
+    let onSubmit = (): void => undefined;
+    const submitted = new Promise<void>((resolve) => (onSubmit = resolve));
+    const signed: bigint[] = [];
+    const certifier = new Certifier(target, {
+      ...{ node, reader, store, clock: { monotonic: () => 0 }, emit: () => undefined, staggerMs: 0 },
+      epochs: new CertifierEpochs(await fixture.gateway.getAddress(), reader),
+      view: new RollupView(target.rollup, reader),
+      signers: [{ address: keys[0]!.address, sign: async ({ number }) => signed.push(number) }],
+      txManager: {
+        address: rig.txManager.address,
+        recover: async (signal) => signal,
+        submit: () => new Promise(() => onSubmit()),
+      },
+    });
+    await certifier.step(rig.signal);
+    void certifier.submit(rig.signal);
+    await submitted;
+    await layer2.deposit(0, 1_000n);
+    await layer2.post(await layer2.draft([bodyOf(layer2, 1)]));
+    await node.step(rig.signal);
+    await certifier.step(rig.signal);
+    expect(signed).to.deep.equal([1n, 2n, 3n]);
   });
 
   it("believe no forged certificate, and none of a stranger", async () => {
