@@ -36,9 +36,12 @@ export async function readKeyRotation(
   const { signer, nextSigner } = keys;
   const registered = await registeredKey(chains, keys, signal);
   if (registered !== undefined && registered !== signer && registered !== nextSigner) {
+    const remedy =
+      nextSigner === undefined
+        ? "Set nextSigner to that key, and restart."
+        : await replacementFor(chains, { signer, nextSigner }, registered, signal);
     const summary =
-      `the registry lists ${registered} as this validator's signing key, but the relayer does not hold it. ` +
-      "Set nextSigner to that key, and restart.";
+      `the registry lists ${registered} as this validator's signing key, but the relayer does not hold it. ` + remedy;
     return { stage: "misconfigured", summary };
   }
   if (nextSigner === undefined) return undefined;
@@ -48,7 +51,7 @@ export async function readKeyRotation(
       "register it with validator:rotate-key.";
     return { stage: "unregistered", summary };
   }
-  const uses = (await Promise.all(chains.map((chain) => useOf(chain, signer, signal)))).flat();
+  const uses = await usesOf(chains, signer, nextSigner, signal);
   if (uses.length > 0) {
     return { stage: "switching", summary: `keep the old key ${signer}, because ${uses.join(", and ")}` };
   }
@@ -81,14 +84,54 @@ async function registeredKey(
   return undefined;
 }
 
+/** Says which of the two configured keys can make room for a third one, which was registered after them. */
+async function replacementFor(
+  chains: readonly ChainAccess[],
+  keys: { readonly signer: string; readonly nextSigner: string },
+  registered: string,
+  signal: AbortSignal,
+): Promise<string> {
+  const isNeeded = async (key: string) => (await usesOf(chains, key, registered, signal)).length > 0;
+  if (!(await isNeeded(keys.nextSigner))) return "Set nextSigner to that key, and restart.";
+  if (await isNeeded(keys.signer)) {
+    return "Both configured keys may still be needed. Check again when every gateway has caught up.";
+  }
+  return (
+    `${keys.nextSigner} is still needed, so move the value of nextSigner to signer, set nextSigner to the ` +
+    "registered key, and restart."
+  );
+}
+
+/** Describes why the gateways still need a key that `successor` replaces. The list is empty if none does. */
+async function usesOf(
+  chains: readonly ChainAccess[],
+  key: string,
+  successor: string,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const epochs = await Promise.all(chains.map((chain) => chain.currentEpoch(signal)));
+  const uses = chains.map(async (chain, index) => {
+    const current = epochs[index] as (typeof epochs)[number];
+    const found = await useOf(chain, current, key, signal);
+    // A gateway that is behind can still install any epoch that it has missed, and one of those may contain the key.
+    const mayGetKey = !current.signers.includes(successor) && epochs.some(({ epoch }) => epoch > current.epoch);
+    return found.length === 0 && mayGetKey ? [`${chain.config.name} is still at epoch ${current.epoch}`] : found;
+  });
+  return (await Promise.all(uses)).flat();
+}
+
 /**
  * Describes why a gateway still needs a key, or returns an empty list if it does not. A gateway needs the keys of its
  * current epoch even after that epoch has expired, because a recovery must retain them. It accepts the epoch before
  * that until the overlap ends.
  */
-async function useOf(chain: ChainAccess, key: string, signal: AbortSignal): Promise<readonly string[]> {
+async function useOf(
+  chain: ChainAccess,
+  { epoch: current, signers }: { readonly epoch: bigint; readonly signers: readonly string[] },
+  key: string,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const { name, gateway } = chain.config;
-  const { epoch: current, signers } = await chain.currentEpoch(signal);
   if (signers.includes(key)) return [`it is in the current epoch ${current} of ${name}`];
   const view = chain.views(GATEWAY, gateway, signal);
   // A gateway that has lagged skips epochs, so its previous epoch can be any earlier one.

@@ -74,6 +74,40 @@ describe("A rotation to a remote signing key", () => {
       .and.not.contain("!");
   });
 
+  /** Registers a key for the first validator. */
+  async function register({ privateKey }: { readonly privateKey: string }): Promise<void> {
+    const owner = (await parts()).operators[0]!;
+    const given = await signConsent({ ...config, nextSigner: { privateKey } }, await owner.getAddress(), OPTIONS);
+    await deployment.validatorRegistry!.connect(owner).setSigner(given.signer, given.consent);
+  }
+
+  /** Publishes the next epoch, and waits until the one before it has expired. */
+  async function publish(): Promise<void> {
+    const { gateway, validatorRegistry: registry } = deployment;
+    await time.increaseTo(Math.max(Number(await registry!.publishableFrom()), (await time.latest()) + 1));
+    await registry!.publishEpoch();
+    await time.increaseTo((await gateway.epochValidUntil((await gateway.currentEpoch()) - 1n)) + 1n);
+  }
+
+  it("does not advise dropping a key that is in use when a third key has been registered", async () => {
+    const summary = async () => (await readKeyRotation([new ChainAccess(config.chains[0]!)], keys, signal))?.summary;
+    await register(namedWallet("a key that was registered by mistake"));
+    expect(await summary()).to.contain("Set nextSigner to that key");
+    await register(next);
+    await publish();
+    await register(namedWallet("a third signing key"));
+    expect(await summary()).to.contain(`${next.address} is still needed, so move the value of nextSigner to signer`);
+  });
+
+  it("keeps the old key while a gateway has yet to reach the epochs that contain it", async () => {
+    await register(next);
+    await publish();
+    const [home, behind] = [new ChainAccess(config.chains[0]!), new ChainAccess(config.chains[0]!)];
+    behind.currentEpoch = async () => ({ epoch: 1n, validUntil: 0n, signers: [attesters()[1]!.address] });
+    expect((await readKeyRotation([home], keys, signal))?.stage).to.equal("complete");
+    expect((await readKeyRotation([home, behind], keys, signal))?.summary).to.contain("is still at epoch 1");
+  });
+
   it("does not consent with a signer that cannot sign rotations, and doctor reports that signer", async () => {
     const clef = await startSignerStub(next, "clef");
     config = { ...config, nextSigner: { ...signer.source, rpc: clef.url } };
