@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "chai";
 import { N, Signature, Wallet, concat, decodeRlp, encodeRlp, id, toBeHex, type TransactionLike } from "ethers";
+import { network } from "hardhat";
+import { recoverSigner, rotationDigest } from "../../../protocol/crosschain/header";
 import { createLog } from "../../../runtime/log/log";
 import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import { signerUrlProblem } from "../../../runtime/signers/signerUrl";
@@ -48,6 +50,20 @@ describe("A remote key", () => {
     const key = await replaying("web3jResponses.json");
     expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
     await key.requireTypedData("validator", signal);
+  });
+
+  it("gets signatures that it accepts for all three statements from Hardhat's EIP-712 implementation", async () => {
+    const [address] = (await network.provider.send("eth_accounts")) as [string];
+    const node = listenForRpc(({ method, params }) => network.provider.send(`${method}_v4`, [...params]));
+    const key = new RemoteKey({ rpc: await urlOf(node), address, timeoutMs: 60_000 });
+    const rollup = { chainId: TARGET.chainId, rollup: TARGET.gateway };
+    const signatures = [
+      await key.signHeader(HEADER, TARGET),
+      await key.signRotation(ROTATION, TARGET),
+      await key.signCertificate({ batchHash: id("batch"), number: 5n, epoch: 2n }, rollup),
+    ];
+    expect(recoverSigner(rotationDigest(ROTATION, TARGET), signatures[1]!)).to.equal(key.address);
+    expect(new Set(signatures).size).to.equal(3);
   });
 
   it("signs everything but rotations as a local key does, with Clef", async () => {
