@@ -27,7 +27,7 @@ chains:
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
     # Hard forks that this version does not know, and the fallback to trusting a quorum of RPC providers.
     # See docs/guides/operate/hard-forks.md.
-    # e.g. forks: [{ name: Example, time: 1900000000, epochLength: 2000, voteInterval: 2 }]
+    # e.g. forks: [{ name: Example, time: 1900000000 }]
     # quorumFallback: false
     # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
     # up the RPC plan that the sequencer depends on. Without it, `rpcUrls` are used, and `doctor` warns.

@@ -3,6 +3,7 @@ import { FinalityError } from "../../../protocol/bsc/finalityError";
 import { epochLengthsFrom, scheduleOf, type Fork, type Schedule } from "../../../protocol/bsc/forks";
 import { announcedKeys, verifyLaterSet } from "../../../protocol/bsc/recovery";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
+import { within } from "../../async/abort";
 import { RelayerError } from "../../errors";
 import type { Clock } from "../../ports";
 import type { Endpoint } from "../endpoints/endpointPool";
@@ -53,6 +54,8 @@ const HEADERS_AT_ONCE = 32;
 const MAX_KNOWN_KEYS = 128;
 /** How long an endpoint is not searched again for votes that it did not have, in milliseconds. */
 const SEARCH_AGAIN_MS = 60_000;
+/** How long a recovery waits for any endpoint to prove the next epoch header instead, in milliseconds. */
+const CONFIRM_PAUSE_MS = 60_000;
 const COMPARE =
   "Set votes.trustedBlock to the hash of a recent block, after checking that hash with two independent " +
   "sources. Run relayer doctor to see which block to use.";
@@ -75,7 +78,10 @@ export class ValidatorSets {
   /** For each endpoint, the last epoch header for which it had no votes, and the time at which it was searched. */
   private readonly gaps = new Map<Endpoint, { readonly epoch: number; readonly at: number }>();
 
-  constructor(private readonly options: VotesOptions) {
+  constructor(
+    private readonly options: VotesOptions,
+    private readonly endpoints: readonly Endpoint[],
+  ) {
     this.schedule = scheduleOf(options.forks, options.epochLength);
   }
 
@@ -105,7 +111,8 @@ export class ValidatorSets {
 
   /**
    * Skips the epochs of a pause in voting, and continues with the set whose votes in `carrier` finalize `final`.
-   * @returns False if those votes cannot be verified yet, because a validator set change is in progress.
+   * @returns False if those votes cannot be verified yet, because a validator set change is in progress or because
+   * another endpoint had the missing votes.
    * @throws `TRUST_EXPIRED` if the voters are not sufficiently trusted. See {@link verifyLaterSet}.
    */
   async recover(carrier: RpcHeader, final: RpcHeader, endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {
@@ -124,6 +131,8 @@ export class ValidatorSets {
       if (error instanceof FinalityError && error.code === "UNTRUSTED_SET") throw untrusted(before.epoch, error);
       throw unproven(endpoint, error, epoch);
     }
+    // The votes are verified first, so that invented ones cause no requests to other endpoints.
+    if (await this.advancesTowards(Number(last.number), signal)) return false;
     const header = await linkedTo(last, epoch, endpoint, signal);
     const from = this.unexpired().epoch.number;
     // A concurrent call may already have advanced this far using another endpoint.
@@ -132,6 +141,18 @@ export class ValidatorSets {
     this.options.onRecovered?.({ from, to: header.number });
     await this.save(header);
     return true;
+  }
+
+  /**
+   * Tries to follow the validator sets with every endpoint, and returns true if that makes any progress. Blocks before a
+   * recovery can no longer be proven, so an endpoint must not be able to force one by withholding votes.
+   */
+  private async advancesTowards(to: number, signal: AbortSignal): Promise<boolean> {
+    const { nextEpoch } = this.unexpired().finality;
+    await within(CONFIRM_PAUSE_MS, signal, (limited) =>
+      Promise.allSettled(this.endpoints.map((endpoint) => this.followTo(to, endpoint, limited))),
+    );
+    return this.unexpired().finality.nextEpoch !== nextEpoch;
   }
 
   private async follow(finality: BscFinality, endpoint: Endpoint, shown: Shown, signal: AbortSignal): Promise<void> {

@@ -49,7 +49,7 @@ export class VotedBlocks implements FinalBlocks {
     private readonly agreement: Agreement,
     private readonly options: VotesOptions,
   ) {
-    this.sets = new ValidatorSets(options);
+    this.sets = new ValidatorSets(options, agreement.pool.endpoints);
   }
 
   /**

@@ -425,6 +425,20 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await (await reader(2 * EPOCH_LENGTH)).finalized(signal)).number).to.equal(53n);
     });
 
+    it("skips no epoch if endpoints only pretend that voting paused and another one has the votes", async () => {
+      await mine(3 * EPOCH_LENGTH + 10);
+      const withholding: Script = async (method, [block], truth) =>
+        method === "eth_getBlockByNumber" && Number(block) > EPOCH_LENGTH && Number(block) < 2 * EPOCH_LENGTH
+          ? { ...((await truth()) as RpcHeader), extraData: `0x${"00".repeat(97)}` }
+          : truth();
+      setAll({ kind: "scripted", script: withholding });
+      // The honest endpoint never reports its latest block, so the others always get to the recovery first.
+      proxies[2]?.set({ kind: "scripted", script: async (_, [block], truth) => (block === "latest" ? null : truth()) });
+      const chain = await reader();
+      await reaches(68n, chain);
+      expect((await chain.block(30n, signal)).hash).to.equal(await hashOf(30));
+    });
+
     it("does not recover after the trusting period", async () => {
       await mine(5);
       await pause();
