@@ -18,6 +18,8 @@ COPY web web
 COPY ops ops
 COPY tools/build tools/build
 COPY tools/release tools/release
+# The commit that `--version` reports. The build context has no Git repository.
+ARG SOURCE_COMMIT
 RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1 \
   && find /app/ops -mindepth 1 ! -name haproxy.cfg -delete
 

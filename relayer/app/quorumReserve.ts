@@ -31,12 +31,12 @@ export async function quorumReserve(
   const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const { signers } = await access.currentEpoch(signal);
   // Compare validators instead of keys, because the epoch may contain this validator's other key during a key rotation.
-  const ownOperator = own === "" ? undefined : (await view("keyOf", own)).operator;
+  const ownOperators = await Promise.all(own.map(async (key) => (await view("keyOf", key)).operator));
   const found = await Promise.all(
     signers.map(async (signer) => {
       if (own.includes(signer)) return [];
       const { operator } = await view("keyOf", signer);
-      if (operator === ownOperator && operator !== ZeroAddress) return [];
+      if (ownOperators.includes(operator) && operator !== ZeroAddress) return [];
       const { publicUrl } = operatorView(await view("operatorOf", operator));
       return (await respondsOk(peerRequest(config), publicUrl, "ready", signal)) ? [] : [operator];
     }),

@@ -56,7 +56,7 @@ export function reserveFinding(
   signal: AbortSignal,
 ): Promise<Finding> {
   return find("quorum", "can tolerate another signer going offline", RESTORE_RESERVE, async () => {
-    const { reserve, summary } = await quorumReserve(config, home, registry, [own], signal);
+    const { reserve, summary } = await quorumReserve(config, home, registry, own === "" ? [] : [own], signal);
     return reserve > 0 ? summary : fail(summary);
   });
 }
