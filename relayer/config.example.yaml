@@ -108,11 +108,12 @@ chains:
 #   # Directory of the re-executed layer 2 state. Each process needs its own. You can delete it while the process is
 #   # stopped, because the state is rebuilt at the next start.
 #   directory: data/rollup
-#   # Size of the in-memory cache for that state, in megabytes. 512 MB holds about two million accounts, or one
-#   # million if snapshots are enabled.
+#   # Size of the in-memory cache for that state, in megabytes. 512 MB holds about one million accounts, or two
+#   # million if snapshots are disabled.
 #   cacheMegabytes: 512
-#   # Directory for snapshots of the final state, which new nodes download to start faster. By default, no snapshots
-#   # are written.
+#   # Directory for snapshots of the final state, from which new nodes start instead of executing all history. The two
+#   # newest are retained. Each process needs its own directory. If you set this to false, no snapshots are written,
+#   # and L1 queue entries are never pruned.
 #   snapshots: data/snapshots
 #   # Interval between snapshots, in hours.
 #   snapshotHours: 24

@@ -177,7 +177,11 @@ export interface SidecarBlob {
 
 /** A call to send as a transaction. */
 export interface TransactionCall {
-  /** Idempotency key, chosen by the caller and unique per account. */
+  /**
+   * Idempotency key, chosen by the caller and unique per account. The key of a call with a `value` is stored
+   * permanently. Any other key is pruned a day after its transaction is final, so simulate such a call first, and make
+   * sure that its contract reverts a repetition.
+   */
   readonly key: string;
   readonly to: string;
   readonly data: string;

@@ -247,6 +247,10 @@ identity:
 # Interval at which the sequencer and the sponsor poll the rollup contract, in milliseconds.
 # pollMs: 2000
 
+# Interval at which the sequencer and the sponsor write a snapshot of layer 2's final state, in hours. Each retains its
+# two newest snapshots in `directory`, and starts from one if its state is lost.
+# snapshotHours: 24
+
 # Relayers from which snapshots and signatures are fetched. With `fromRegistry`, this machine sends requests to URLs
 # that the validators choose. Such a URL is used only if it has a public IP address, or if its host appears in `static`.
 # peers: { static: [], fromRegistry: true }

@@ -16,13 +16,17 @@ export interface SignedPosition {
   readonly content: string;
 }
 
-const scopeOf = ({ chainId, gateway }: Target): string => `${chainId}:${gateway.toLowerCase()}`;
+/** Returns the scope of the rotations that are signed for a gateway. */
+export const targetScope = ({ chainId, gateway }: Target): string => `${chainId}:${gateway.toLowerCase()}`;
+
+/** Returns the scope of the lane headers that are signed for a gateway and come from the chain `source`. */
+export const headerScope = (source: bigint, target: Target): string => `${source}>${targetScope(target)}`;
 
 /**
  * Returns the positions that a lane header's signature covers: its source block and the heads of its two hash chains.
  */
 export function headerPositions(header: Header, target: Target): readonly SignedPosition[] {
-  const scope = `${header.source}>${scopeOf(target)}`;
+  const scope = headerScope(header.source, target);
   return [
     { scope, kind: "block", position: header.sourceBlock, content: headerDigest(header, target) },
     { scope, kind: "to_seq", position: header.toSeq, content: header.acc.toLowerCase() },
@@ -33,5 +37,5 @@ export function headerPositions(header: Header, target: Target): readonly Signed
 /** Returns the position that a rotation's signature covers, which is its epoch. */
 export function rotationPosition(rotation: Rotation, target: Target): SignedPosition {
   const content = rotationDigest(rotation, target);
-  return { scope: scopeOf(target), kind: "rotation", position: rotation.epoch, content };
+  return { scope: targetScope(target), kind: "rotation", position: rotation.epoch, content };
 }

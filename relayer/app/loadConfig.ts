@@ -116,7 +116,7 @@ function rollupOf({ rollup, roles }: ConfigDocument, directory: string): RollupC
   return {
     ...rest,
     directory: resolve(directory, rollup.directory),
-    snapshots: snapshots === undefined ? undefined : resolve(directory, snapshots),
+    snapshots: snapshots === false ? undefined : resolve(directory, snapshots),
     payout: payout?.toLowerCase(),
     ...(roles.sequencer && {
       sequencer: sequencerOf(sequencer ?? sequencerSchema.parse({}), directory, staking?.address),

@@ -30,8 +30,8 @@ export async function openContext(
 ): Promise<Context> {
   const { signer, wallet } = await loadKeys(config, { prompt, warn: (message, context) => log.warn(context, message) });
   requireTrustedBlocks(config);
-  const state = followsRollup(config) ? config.rollup?.directory : undefined;
-  for (const folder of [state, config.rollup?.snapshots, config.rollup?.sequencer?.directory]) {
+  const followed = followsRollup(config) ? config.rollup : undefined;
+  for (const folder of [followed?.directory, followed?.snapshots, followed?.sequencer?.directory]) {
     if (folder !== undefined) requireUsable("write", folder);
   }
   const lock = lockStore(config.store);

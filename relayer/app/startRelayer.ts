@@ -10,6 +10,7 @@ import { buildApi } from "./api";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { startMonitor } from "./monitor";
 import { openContext } from "./openContext";
+import { startPruning } from "./pruning";
 
 /** A started relayer whose HTTP API is listening. */
 export interface Relayer extends Started {
@@ -50,6 +51,7 @@ async function startRoles(context: Context, closables: Closable[]): Promise<read
   };
   add(startCassini(context));
   add(startWatchtower(context));
+  add(startPruning(context));
   const { rollup } = context.config;
   if (rollup === undefined) return roles;
   const { startLayer2 } = await import("../layer2/startLayer2");

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import type { Target } from "../../protocol/crosschain/header";
 import type { ChainReader, Clock } from "../../runtime/ports";
 import { GATEWAY } from "../../protocol/abi/gateway";
@@ -5,6 +6,7 @@ import { decodeCallResult } from "../../runtime/chain/callResult";
 
 /** Time for which a set is cached. */
 const BELIEVED_MS = 30_000;
+const CACHED_SETS = 256;
 
 /**
  * A cache of signer sets by epoch. Each set is read from a single RPC endpoint without verification, and is read again
@@ -12,7 +14,9 @@ const BELIEVED_MS = 30_000;
  * contract verifies every delivery.
  */
 export class SignerSets {
-  private readonly known = new Map<string, { readonly signers: readonly string[]; readonly until: number }>();
+  private readonly known = new LRUCache<string, { readonly signers: readonly string[]; readonly until: number }>({
+    max: CACHED_SETS,
+  });
 
   constructor(
     private readonly readers: ReadonlyMap<bigint, ChainReader>,

@@ -145,7 +145,7 @@ export const sequencerSchema = z.strictObject({
   kzgThreads: whole(1, 16).default(1),
   receipts: whole(1_000, 10_000_000).default(200_000),
   maxUnposted: whole(1, 10_000).default(64),
-  checkpointBytes: whole(1_000_000, 2 ** 40).default(256_000_000),
+  checkpointBytes: whole(10_000, 2 ** 40).default(256_000_000),
   takeOver: z.boolean("Expected true or false").default(false),
 });
 
@@ -153,7 +153,9 @@ const rollup = z.strictObject({
   pollMs: milliseconds(10, 60_000).default(2_000),
   directory: z.string().min(1).default("data/rollup"),
   cacheMegabytes: whole(16, 1_048_576).default(512),
-  snapshots: z.string().min(1).optional(),
+  snapshots: z
+    .union([z.string().min(1), z.literal(false)], "Expected a directory, or false to write no snapshots")
+    .default("data/snapshots"),
   snapshotHours: z
     .int("Expected a whole number of hours")
     .min(1, "Expected at least 1 hour")

@@ -1,7 +1,15 @@
 import { repeat } from "../../runtime/async/loop";
 import { whileSending } from "../../runtime/txManager/whileSending";
 import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
-import type { BlobReader, BodyReader, ChainReader, Clock, StateReader, TxManager } from "../../runtime/ports";
+import type {
+  BlobReader,
+  BodyReader,
+  ChainReader,
+  Clock,
+  StateReader,
+  TxManager,
+  VerifiedBlock,
+} from "../../runtime/ports";
 import { Mutex } from "../../sdk/mutex";
 import { BatchReader } from "./follower/batchReader";
 import type { BlobProver } from "./kzg/blobProver";
@@ -18,9 +26,12 @@ import { RollupReaders } from "./follower/rollupReaders";
 import { type RollupProgress } from "./follower/nodeMessages";
 import type { SignatureRecovery } from "./signatures/signatureBatch";
 import { StartingState, type StateSources } from "./startingState";
+import { keepPruning, type PruningStep } from "../store/retention/keepPruning";
 
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 10_000;
+/** The minimum time between two searches for a snapshot by a node that cannot get the data of old batches. */
+const SNAPSHOT_RETRY_MS = 600_000;
 
 /**
  * The error codes after which the node reopens its state. They mean that its starting batch was rolled back or that its
@@ -61,6 +72,8 @@ interface Running {
   readonly certifier: Certifier | undefined;
   readonly epochs: CertifierEpochs;
   readonly collectors: Map<string, CertificateCollector>;
+  /** The monotonic time at which the node's state was opened, in milliseconds. */
+  readonly openedAt: number;
 }
 
 /** Follows one rollup; certifies and challenges its batches. */
@@ -70,6 +83,8 @@ export class RollupRunner {
   private readonly storage: ReplicaStorage;
   private readonly steps = new Mutex();
   private running: Running | undefined;
+  /** It outlives `running`, so that a long search for old batches continues after the state has been reopened. */
+  private batchReader: BatchReader | undefined;
 
   constructor(private readonly deps: RollupDeps) {
     const { crypto, storage, snapshots, provesFinal = false } = deps;
@@ -128,6 +143,7 @@ export class RollupRunner {
     const { certifier, challenger } = this.deps;
     await Promise.all([
       loop("node", (until) => this.steps.runExclusive(() => this.follow(until))),
+      this.prune(signal),
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
     ]);
@@ -142,12 +158,46 @@ export class RollupRunner {
       await running.node.step(signal);
     } catch (error) {
       if (error instanceof RelayerError && BEGIN_AGAIN.has(error.code)) this.running = undefined;
+      else if (this.needsSnapshot(running, error)) {
+        await running.node.replica.save(true);
+        this.running = undefined;
+      }
       throw error;
     }
     await snapshots?.keep(rollup, { ...running, emit }, signal).catch((error: unknown) => {
       signal.throwIfAborted();
       emit({ kind: "failed", part: "snapshots", error });
     });
+  }
+
+  /**
+   * Returns true if the node should look for a snapshot again. That is the case if it is more than a challenge period
+   * behind or has not executed a batch yet, and cannot get the next batch's data. For example, no peer may have been
+   * reachable when it started.
+   */
+  private needsSnapshot({ node: { replica }, openedAt }: Running, error: unknown): boolean {
+    if (!(error instanceof RelayerError) || error.code !== "DATA_UNAVAILABLE") return false;
+    const { clock, peers } = this.deps;
+    const isDue = clock.monotonic() >= openedAt + SNAPSHOT_RETRY_MS;
+    return isDue && peers().length > 0 && replica.at.hash === replica.final.hash;
+  }
+
+  /**
+   * Prunes the records of final batches. L1 queue entries are pruned only if a snapshot includes their effects, so a
+   * node without snapshots can always execute the rollup again from its first batch.
+   */
+  private prune(signal: AbortSignal): Promise<void> {
+    const { rollup, store, snapshots, clock, pollMs, emit } = this.deps;
+    const plan = async ({ timestamp: time }: VerifiedBlock): Promise<readonly PruningStep[]> => {
+      const [batch, entry] = [this.node?.replica.final.batch.number, snapshots?.batch?.state.queue];
+      return [
+        async () => batch !== undefined && store.retention.pruneBatches(rollup, { position: batch, time }),
+        async () => entry !== undefined && store.retention.pruneEntries(rollup, { position: entry, time }),
+      ];
+    };
+    const onError = (error: unknown, retryInMs: number): void =>
+      emit({ kind: "failed", part: "pruning", error, retryInMs });
+    return keepPruning({ finalized: async () => this.node?.at?.block, plan, pollMs, clock, onError }, signal);
   }
 
   private async challenge(txManager: TxManager, signal: AbortSignal): Promise<void> {
@@ -159,7 +209,9 @@ export class RollupRunner {
     if (running?.certifier === undefined) return;
     const { node, certifier, epochs, collectors } = running;
     const { rollup, store, emit } = this.deps;
-    const asked = this.deps.peers().map(async (peer) => {
+    const peers = this.deps.peers();
+    for (const url of collectors.keys()) if (!peers.some(({ publicUrl }) => publicUrl === url)) collectors.delete(url);
+    const asked = peers.map(async (peer) => {
       const known = collectors.get(peer.publicUrl);
       const collector = known ?? new CertificateCollector(rollup, peer, { node, certifier, epochs, store, emit });
       collectors.set(peer.publicUrl, collector);
@@ -176,7 +228,7 @@ export class RollupRunner {
     const { view, queue, codes } = this.readers;
     const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);
-    const batches = new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
+    const batches = (this.batchReader ??= new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver }));
     const block = await reader.finalized(signal);
     const begun = await new StartingState({
       ...this.deps,
@@ -200,6 +252,7 @@ export class RollupRunner {
       batches,
       epochs,
       collectors: new Map(),
+      openedAt: clock.monotonic(),
       challenger: challenger && new Challenger(rollup, { ...shared, ...challenger, crypto, blobProver, constants }),
       certifier: certifier && new Certifier(rollup, { ...shared, ...certifier, epochs }),
     };

@@ -22,6 +22,8 @@ import type { SnapshotFiles } from "./follower/snapshots/snapshotFiles";
  * Timeout for loading one snapshot. Peers are tried one at a time, and no batch can be challenged until one succeeds.
  */
 const SNAPSHOT_MS = 30 * 60_000;
+/** How long to wait for the list of registered peers before continuing with the configured ones. */
+const PEERS_MS = 60_000;
 
 /** Identifies a rollup and the sources from which its state can be loaded. */
 export interface StateSources {
@@ -32,6 +34,8 @@ export interface StateSources {
   readonly crypto: LedgerCrypto;
   readonly emit: EmitRollup;
   readonly peers: () => readonly NodePeer[];
+  /** Resolves once `peers` includes the registered validators. If absent, `peers` is complete from the start. */
+  readonly peersListed?: (signal: AbortSignal) => Promise<void>;
   /** If absent, snapshots are neither read from nor written to disk. */
   readonly snapshots?: SnapshotFiles;
   /** Timeout for one snapshot; default: half an hour. */
@@ -100,7 +104,9 @@ export class StartingState {
     trusts: (header: SnapshotHeader, signal: AbortSignal) => Promise<boolean>,
     signal: AbortSignal,
   ): Promise<Begun | undefined> {
-    const { snapshots, snapshotMs = SNAPSHOT_MS, peers, emit } = this.deps;
+    const { snapshots, snapshotMs = SNAPSHOT_MS, peers, peersListed, emit } = this.deps;
+    // A new node knows no peers until it has read the validator registry, and would otherwise start from batch 0.
+    if (peersListed !== undefined) await within(PEERS_MS, signal, peersListed).catch(() => signal.throwIfAborted());
     const sources: {
       readonly name: string;
       readonly open: (limited: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;

@@ -1,8 +1,11 @@
+import { orAborted } from "../../runtime/async/abort";
 import { peerRequest, type PeerRequest, type PeerSettings } from "./peerRequest";
 
 /** The public URLs of other operators, taken from the configuration and the validator registry. */
 export class PeerList {
-  private registered: readonly string[] = [];
+  private registered: readonly string[] | undefined;
+  private onAnnounced = (): void => undefined;
+  private readonly announced = new Promise<void>((resolve) => (this.onAnnounced = resolve));
   private listener: ((peerUrls: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Required<PeerSettings>) {}
@@ -10,13 +13,19 @@ export class PeerList {
   /** Replaces the list of URLs obtained from the registry. */
   announce(peerUrls: readonly string[]): void {
     this.registered = peerUrls;
+    this.onAnnounced();
     this.listener?.(peerUrls);
   }
 
-  /** Calls `listener` with the registered URLs immediately and after every change. Replaces any earlier listener. */
+  /** Resolves once the registry has been read for the first time, or immediately if peers do not come from it. */
+  async listed(signal: AbortSignal): Promise<void> {
+    if (this.config.peers.fromRegistry) await orAborted(this.announced, signal);
+  }
+
+  /** Calls `listener` with the registered URLs once they are known, and after every change. Replaces any other. */
   watch(listener: (peerUrls: readonly string[]) => void): void {
     this.listener = listener;
-    listener(this.registered);
+    if (this.registered !== undefined) listener(this.registered);
   }
 
   /**
@@ -31,7 +40,7 @@ export class PeerList {
     let known: ReadonlyMap<string, Peer> = new Map();
     return () => {
       const { api, peers } = this.config;
-      const others = [...peers.static, ...this.registered].filter((publicUrl) => publicUrl !== api.publicUrl);
+      const others = [...peers.static, ...(this.registered ?? [])].filter((publicUrl) => publicUrl !== api.publicUrl);
       const wanted = new Set([...others, ...more]);
       known = new Map([...wanted].map((publicUrl) => [publicUrl, known.get(publicUrl) ?? make(publicUrl, request)]));
       return [...known.values()];

@@ -255,4 +255,20 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "retention",
+    statements: [
+      `create table watermarks (series text primary key, position bigint not null)`,
+      `create table settlements (
+        series text not null,
+        time bigint not null,
+        position bigint not null,
+        primary key (series, time)
+      )`,
+      `alter table rollup_proofs add column number bigint not null default 0`,
+      `create index signed_by_position on signed (scope, kind, key)`,
+      `create index rollup_signed_by_number on rollup_signed (chain_id, rollup, number)`,
+      `create index deliveries_by_block on deliveries (lane, source_block)`,
+    ],
+  },
 ];

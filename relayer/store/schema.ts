@@ -214,6 +214,8 @@ export interface Schema {
     rollup: string;
     batch_hash: string;
     prover: string;
+    /** The batch's number. */
+    number: bigint;
     segment: bigint;
     /** Salt of the published commitment. */
     salt: string;
@@ -224,6 +226,18 @@ export interface Schema {
     trusted_block: string;
     number: bigint;
     hash: string;
+  };
+  /** The highest pruned position of each series of rows. `retention/watermarks.ts` defines the series. */
+  watermarks: {
+    series: string;
+    position: bigint;
+  };
+  /** How far each series had settled in each hour of its retention window. */
+  settlements: {
+    series: string;
+    /** The end of the hour by the chain's clock, in Unix seconds. */
+    time: bigint;
+    position: bigint;
   };
   /** One row that a process updates to test whether the store is writable. */
   write_checks: {

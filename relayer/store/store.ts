@@ -8,6 +8,7 @@ import { ChannelRepository } from "./repositories/channelRepository";
 import { DeliveryRepository } from "./repositories/deliveryRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
+import { RetentionRepository } from "./retention/retentionRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, requireVersion, storeVersion } from "./migrate";
 import { openPostgres } from "../../runtime/sql/postgres";
@@ -32,6 +33,7 @@ export class Repositories {
   readonly leases: LeaseRepository;
   readonly channels: ChannelRepository;
   readonly rollup: Layer2Repository;
+  readonly retention: RetentionRepository;
   readonly followedEpochs: FollowedEpochRepository;
 
   /** @param attested Called after a signature was stored. */
@@ -45,6 +47,7 @@ export class Repositories {
     this.leases = new LeaseRepository(db, kind);
     this.channels = new ChannelRepository(db);
     this.rollup = new Layer2Repository(db, attested);
+    this.retention = new RetentionRepository(db);
     this.followedEpochs = new FollowedEpochRepository(db);
   }
 }

@@ -114,6 +114,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
     const carried = blobs !== undefined && { blobs };
     const wanted: TransactionRequest = { ...this.account, key, ...call, ...carried, createdAt: clock.now() };
     let row = await store.reserve(wanted, next);
+    // A pruned payment is final. Its receipt cannot be checked again, and it must never be resent.
+    if (row.status === "mined" && row.attempts.length === 0) return this.track(row);
     if (row.status === "mined" || row.status === "abandoned") {
       // An abandoned transaction may have been mined anyway.
       const receipt = await this.receipts.find(row, signal);

@@ -60,7 +60,10 @@ export interface TransactionAttempt {
 export interface TransactionRow extends TransactionRequest {
   readonly nonce: bigint;
   readonly status: TransactionStatus;
-  /** All signed attempts, oldest first, including those signed with earlier nonces. */
+  /**
+   * All signed attempts, oldest first, including those signed with earlier nonces. A `mined` row has none only if it is
+   * final and has been pruned.
+   */
   readonly attempts: readonly TransactionAttempt[];
   /** Present exactly if the status is `mined`. */
   readonly outcome: TransactionOutcome | undefined;

@@ -17,6 +17,7 @@ import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
+import { pruneTransactions } from "./pruneTransactions";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
@@ -48,7 +49,10 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
       await workers.at(-1)?.round(ready);
     };
-    const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
+    const parts = [
+      (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
+      (signal: AbortSignal) => pruneTransactions(config.chain.chainId, deps, signal),
+    ];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
   } catch (error) {
     for (const { close } of closables) await close();

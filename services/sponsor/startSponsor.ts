@@ -33,6 +33,8 @@ import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDeps } from "./sponsorDeps";
 import { sponsorRoutes } from "./sponsorRoutes";
 import { openTables } from "./sponsorTables";
+import { startPruning } from "../../relayer/app/pruning";
+import { snapshotFilesOf } from "../../relayer/layer2/follower/snapshots/snapshotFiles";
 
 const MAX_BACKOFF_MS = 10_000;
 /** Interval at which the metrics for budgets and withdrawals are updated. */
@@ -49,7 +51,9 @@ export async function startSponsor(config: SponsorConfig, log: Log): Promise<Sta
     const api = buildApi({ ...context, ...settings, readiness: monitor.readiness, routes: [role.routes] });
     closables.unshift({ name: "api", close: () => api.close() });
     const address = await listen(api, settings, "sponsor.port");
-    const parts = [monitor, ...context.txManagers.values(), role].map((part) => part.run.bind(part));
+    const parts = [monitor, ...context.txManagers.values(), role, startPruning(context)].map((part) =>
+      part.run.bind(part),
+    );
     return { address, parts, closables };
   } catch (error) {
     for (const { close } of closables) await close();
@@ -119,6 +123,7 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
   const { config, clock, store, peers } = context;
   const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
   const [rollup, crypto] = [{ chainId, rollup: address }, await createLedgerCrypto()];
+  const snapshots = snapshotFilesOf(config.rollup as RollupConfig);
   const cacheBytes = cacheMegabytes * 1_000_000;
   const storage = new ReplicaFile({ directory, rollup, clock, crypto, cacheBytes, provesFinal: true });
   const blobProver = new KzgThreads(1);
@@ -128,7 +133,9 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
   );
   return new RollupRunner({
     ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
+    ...(snapshots && { snapshots }),
     gateway: chainOf(config, chainId).gateway,
+    peersListed: (signal) => peers.listed(signal),
     emit: rollupObserver({ ...context, chainId }),
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request)),
     challenger: { txManager, payout: txManager.address, freezes: false },

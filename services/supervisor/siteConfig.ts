@@ -95,6 +95,7 @@ export const siteSchema = z.strictObject({
   nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
+  snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
 });
@@ -327,7 +328,10 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
         ...{ operator: name, send: true, sender: given.sender, store, peers: file.peers, logLevel: file.logLevel },
         roles: { ...NO_ROLES, sequencer: name === "sequencer", challenger: name === "sponsor" },
         chains: file.chains.slice(0, 1),
-        rollup: { ...rollup.parse({}), pollMs: file.pollMs, directory: join(directory, name, "state"), sequencer },
+        rollup: {
+          ...{ ...rollup.parse({}), pollMs: file.pollMs, snapshotHours: file.snapshotHours, sequencer },
+          ...{ directory: join(directory, name, "state"), snapshots: join(directory, name, "snapshots") },
+        },
         api: { host, port, proxies, channels: false },
       },
       folder,

@@ -22,7 +22,9 @@ export function diskSpaceFindings(config: RelayerConfig): Promise<Finding>[] {
       : [
           ["sequencer", rollup.sequencer.directory, GIGABYTE + CHECKPOINTS * rollup.sequencer.checkpointBytes] as const,
         ]),
-    ...(rollup?.snapshots === undefined ? [] : [["snapshots", rollup.snapshots, GIGABYTE] as const]),
+    ...(rollup?.snapshots === undefined || !followsRollup(config)
+      ? []
+      : [["snapshots", rollup.snapshots, GIGABYTE] as const]),
   ];
   return folders.map(([subject, folder, min]) =>
     find(subject, "has free disk space", "Free up space, or move the folder to a larger disk.", async () => {

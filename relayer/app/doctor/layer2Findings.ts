@@ -167,7 +167,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
           }),
         ]
       : []),
-    ...(rollup.snapshots === undefined
+    ...(rollup.snapshots === undefined || !followsRollup(config)
       ? []
       : [
           find("snapshots", "can be written", "Check rollup.snapshots and its permissions.", async () => {

@@ -4,6 +4,8 @@ import { opposite } from "../../cassini/lane";
 import { chainOf, type RelayerConfig } from "../../config/config";
 import type { Store } from "../../store/store";
 import { laneName } from "./relayerStatus";
+import { EVIDENCE_SECONDS } from "../../store/retention/retentionWindows";
+import { laneSeries } from "../../store/retention/watermarks";
 
 /**
  * Resolves command-line arguments to a cross-chain message's lane and sequence number. The arguments are either a
@@ -26,6 +28,10 @@ export function findMessage(
   return lane && { lane, seq: BigInt(third) };
 }
 
+const PRUNED =
+  `status      pruned, because it was delivered and acknowledged more than ${EVIDENCE_SECONDS / 86_400n} days ago. ` +
+  "Look it up in a site's explorer.";
+
 function describeContent(message: Message): readonly string[] {
   return [
     `sender      ${message.sender}`,
@@ -46,6 +52,9 @@ export async function describeMessage(
 ): Promise<readonly string[]> {
   const id = messageId({ ...lane, seq });
   const lines = [`message     ${id}`, `lane        ${laneName(config, lane)}, sequence ${seq}`];
+  const isPruned = async (series: string): Promise<boolean> =>
+    seq > 0n && seq <= ((await store.retention.prunedThrough(series)) ?? 0n);
+  if (await isPruned(laneSeries(lane, "to_seq"))) return [...lines, PRUNED];
   const [message] = await store.blocks.messages(lane, seq, seq);
   if (message === undefined) return [...lines, "status      not seen in a finalized block of the source"];
   lines.push(...describeContent(decodeMessage(message.packed)));
@@ -60,6 +69,7 @@ export async function describeMessage(
     lines.push(`own delivery ${delivery.status}, transaction ${delivery.transactionHash ?? "none"}`);
   }
   const result = await store.blocks.resultOf(opposite(lane), seq);
+  if (result === undefined && (await isPruned(laneSeries(opposite(lane), "ack_seq")))) return [...lines, PRUNED];
   if (result === undefined) return [...lines, "status      no result in a finalized block of the target yet"];
   const failed = ((result.failures >> (seq - result.first)) & 1n) === 1n;
   lines.push(`delivered   block ${result.block}, transaction ${result.transactionHash}, paid to ${result.payout}`);

@@ -9,6 +9,9 @@ import { LongPoll } from "../../../runtime/http/longPoll";
 import type { Clock } from "../../../runtime/ports";
 import type { AttestationRepository } from "../../store/repositories/attestationRepository";
 import type { BlockRepository } from "../../store/repositories/blockRepository";
+import { prunedField } from "../../store/retention/prunedField";
+import type { RetentionRepository } from "../../store/retention/retentionRepository";
+import { laneSeries, rotationSeries } from "../../store/retention/watermarks";
 import { targetOf } from "../lane";
 import { PAGE_LIMIT, WAIT_LIMIT_MS } from "./peerMessages";
 
@@ -16,6 +19,7 @@ export interface AttestationRoutesDeps {
   readonly store: {
     readonly attestations: Pick<AttestationRepository, "bySigner" | "rotations">;
     readonly blocks: Pick<BlockRepository, "messages">;
+    readonly retention: Pick<RetentionRepository, "prunedThrough">;
     onAttested(listener: () => void): () => void;
   };
   readonly lanes: readonly LaneEnds[];
@@ -67,7 +71,8 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
       waitMs,
       gone.signal,
     );
-    return { attestations: toJson(attestations) };
+    const pruned = await prunedField(store.retention, laneSeries(lane, "block"), after + 1n);
+    return { attestations: toJson(attestations), ...pruned };
   });
 
   api.get("/rotations", async (request) => {
@@ -75,12 +80,14 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
     const lane = lanes.find(({ targetChainId }) => targetChainId === target);
     if (lane === undefined) return { rotations: [] };
     const page = { own: true, limit: PAGE_LIMIT };
-    return { rotations: toJson(await store.attestations.rotations(targetOf(lane), afterEpoch, page)) };
+    const rotations = toJson(await store.attestations.rotations(targetOf(lane), afterEpoch, page));
+    return { rotations, ...(await prunedField(store.retention, rotationSeries(targetOf(lane)), afterEpoch + 1n)) };
   });
 
   api.get("/messages", async (request) => {
     const { source, target, from, limit } = parseRequest(messagesQuery, request.query);
     const lane = laneOf(source, target);
-    return { messages: toJson(await store.blocks.messages(lane, from, storable(from + BigInt(limit) - 1n))) };
+    const messages = toJson(await store.blocks.messages(lane, from, storable(from + BigInt(limit) - 1n)));
+    return { messages, ...(await prunedField(store.retention, laneSeries(lane, "to_seq"), from)) };
   });
 }

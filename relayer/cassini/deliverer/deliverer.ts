@@ -103,6 +103,8 @@ export class Deliverer {
       // Headers that the target has processed are not read again.
       this.settledBlock = (await store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
       this.sweptAt = at;
+      for (const [epoch, until] of this.rejectedEpochs)
+        if (until <= clock.monotonic()) this.rejectedEpochs.delete(epoch);
     }
     if (view.paused) {
       this.isIdle = true;

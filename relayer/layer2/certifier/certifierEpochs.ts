@@ -1,6 +1,9 @@
+import { LRUCache } from "lru-cache";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 import { ContractView } from "../contract/contractView";
+
+const CACHED_SETS = 64;
 
 /** The signer set that certifies batches during one epoch. */
 export interface CertifierSet {
@@ -16,7 +19,7 @@ export interface CertifierSet {
  * changes.
  */
 export class CertifierEpochs {
-  private readonly known = new Map<bigint, CertifierSet>();
+  private readonly known = new LRUCache<bigint, CertifierSet>({ max: CACHED_SETS });
 
   private readonly gateway: ContractView<GatewayAbi>;
 

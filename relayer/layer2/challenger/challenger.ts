@@ -71,6 +71,7 @@ export class Challenger {
     // Store the salt before publishing the commitment, which is worthless without it.
     const claim = await store.rollup.claimProof(this.rollup, {
       batchHash: hash,
+      number,
       prover: txManager.address,
       segment,
       salt: hexlify(randomBytes(32)),

@@ -2,7 +2,14 @@ import type { KnownBatch } from "../replica/knownBatch";
 import type { InvalidSegment } from "../replica/replica";
 
 /** The names of a rollup node's components, as used in `failed` events. */
-export type RollupPart = "node" | "queue" | "challenger" | "certifier" | "certificate collector" | "snapshots";
+export type RollupPart =
+  | "node"
+  | "queue"
+  | "challenger"
+  | "certifier"
+  | "certificate collector"
+  | "snapshots"
+  | "pruning";
 
 /** The events that a rollup node emits. They are reported through the log and metrics. */
 export type FollowerEvent =

@@ -5,6 +5,8 @@ import type { RollupTarget } from "../../../protocol/layer2/batches/certificate"
 import { clientIp } from "../../../runtime/http/clientIp";
 import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
 import { toJson, storable } from "../../../runtime/json";
+import { prunedField } from "../../store/retention/prunedField";
+import { rollupSeries } from "../../store/retention/watermarks";
 import type { Store } from "../../store/store";
 import type { SnapshotFiles } from "../follower/snapshots/snapshotFiles";
 import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "../follower/nodeMessages";
@@ -15,7 +17,7 @@ const MAX_READERS_PER_IP = 8;
 
 export interface NodeRoutesDeps {
   readonly rollup: RollupTarget;
-  readonly store: Pick<Store, "rollup">;
+  readonly store: Pick<Store, "rollup" | "retention">;
   /** Absent if no snapshots are written. */
   readonly snapshots?: Pick<SnapshotFiles, "newest">;
   /** Undefined if this process does not follow the rollup, or has not polled it yet. */
@@ -36,13 +38,17 @@ export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, pro
 
   app.get("/rollup/certificates", async (request) => {
     const { after } = parseRequest(certificatesQuery, request.query);
-    return { certificates: toJson(await store.rollup.certificates(rollup, after, { own: true, limit: NODE_PAGE })) };
+    const certificates = toJson(await store.rollup.certificates(rollup, after, { own: true, limit: NODE_PAGE }));
+    return { certificates, ...(await prunedField(store.retention, rollupSeries(rollup, "batch"), after + 1n)) };
   });
 
   app.get("/rollup/entries", async (request) => {
     const { from, limit } = parseRequest(entriesQuery, request.query);
     const entries = await store.rollup.entries(rollup, from, storable(from + BigInt(limit)));
-    return { entries: [...entries].map(([number, entry]) => ({ number: number.toString(), entry: hexlify(entry) })) };
+    return {
+      entries: [...entries].map(([number, entry]) => ({ number: number.toString(), entry: hexlify(entry) })),
+      ...(await prunedField(store.retention, rollupSeries(rollup, "entry"), from)),
+    };
   });
 
   const readers = new Set<{ readonly client: string }>();

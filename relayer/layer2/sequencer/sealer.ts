@@ -99,7 +99,7 @@ export class Sealer {
     this.deps.emit({ kind: "sealed", batch: header.number, ...sizes });
     const changes = recovered.unpublished.splice(0);
     this.publish(changes);
-    if (recovered.logged >= this.options.checkpointBytes) await this.checkpoint(recovered);
+    if (log.tailBytes >= this.options.checkpointBytes) await this.checkpoint(recovered);
   }
 
   private async checkpoint(recovered: RecoveredState): Promise<void> {
@@ -110,7 +110,6 @@ export class Sealer {
     // Keep a checkpoint from before any batch that can still be rolled back.
     const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
     await log.checkpoint(number, oldest, (path) => writeState(path, state));
-    recovered.logged = 0;
     this.deps.emit({
       kind: "checkpointed",
       batch: number,

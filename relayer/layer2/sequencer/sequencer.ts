@@ -447,7 +447,6 @@ export class Sequencer {
       }
       candidate.charge(execution.gas, execution.result === RESULT.Applied);
       if (execution.result === RESULT.Applied) {
-        recovered.logged += candidate.bytes.length;
         const session = seat && execution.changes.find(({ after }) => after?.kind === "Session");
         if (seat !== undefined && session !== undefined) reservations.book(session.index, seat);
         return { hash, receipt: receiptOf(candidate, execution, nonce) };

@@ -4,7 +4,7 @@ import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager
 import { endpointObserver } from "../../../runtime/chain/endpoints/observeEndpoints";
 import type { Context, Reader } from "../../role/role";
 import { rollupObserver } from "../follower/observeFollower";
-import { ROLLUP_RECORDS } from "../layer2Store";
+import { ROLLUP_PRUNING, ROLLUP_RECORDS } from "../layer2Store";
 import { sequencerObserver } from "../sequencer/observeSequencer";
 import { txManagerCalls } from "./remoteTxManager";
 import { READS, type MainCalls } from "./threadCalls";
@@ -18,6 +18,7 @@ export function mainCalls(
   return {
     ...bound(readers.get(chainId) as Reader, READS),
     ...bound(store.rollup, ROLLUP_RECORDS),
+    ...bound(store.retention, ROLLUP_PRUNING),
     ...bound(store.transactions, ["find"]),
     // Without a transaction manager, the L2 thread is given no sender address and never calls these.
     ...txManagerCalls(txManagers.get(chainId) as LeasedTxManager),

@@ -56,6 +56,7 @@ export async function openRoles(
     ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
+    peersListed: (until) => peers.listed(until),
     ...(snapshots && { snapshots }),
     ...(roles.certifier && signer && { certifier: { signer, ...(txManager && { txManager }) } }),
     ...(roles.challenger && txManager && { challenger: { txManager, payout: payout ?? txManager.address, freezes } }),

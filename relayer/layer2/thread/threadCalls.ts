@@ -43,6 +43,7 @@ export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "p
 /** Functions that the main thread exposes to the L2 thread. */
 export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> &
   Layer2Store["rollup"] &
+  Layer2Store["retention"] &
   Layer2Store["transactions"] &
   TxManagerCalls & {
     readonly signCertificate: (certificate: Certificate) => Promise<unknown>;

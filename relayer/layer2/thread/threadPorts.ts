@@ -7,7 +7,7 @@ import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import type { CertifierKey } from "../certifier/certifier";
 import type { OwnCheckpoints } from "../replica/replicaDatabase";
 import type { EmitRollup } from "../follower/followerEvents";
-import { ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
+import { ROLLUP_PRUNING, ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
 import type { RollupDeps } from "../runFollower";
 import type { SendText } from "../sequencer/api/layer2Socket";
 import type { EmitSequencer } from "../sequencer/sequencerEvents";
@@ -44,7 +44,11 @@ export function threadPorts(link: Link, { chain, signer, sender }: Layer2Setting
       fromBody: data.fromBody.bind(data),
       fromBlobs: data.fromBlobs.bind(data),
     },
-    store: { rollup: remote(link, ROLLUP_RECORDS), transactions: remote(link, ["find"]) },
+    store: {
+      rollup: remote(link, ROLLUP_RECORDS),
+      retention: remote(link, ROLLUP_PRUNING),
+      transactions: remote(link, ["find"]),
+    },
     signer: signer === undefined ? undefined : { address: signer, sign: (it) => link.ask("signCertificate", it) },
     txManager: sender === undefined ? undefined : new RemoteTxManager(sender, link),
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),

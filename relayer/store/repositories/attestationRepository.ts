@@ -9,6 +9,7 @@ import { headerRow, readHeader, type StoredHeader, verifiedHeaders } from "./blo
 import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 import { claim, claimHeader, contradictions, isSignedBy, lanesBetween, laneTarget } from "./signingGuard";
+import { isPruned, laneSeries, watermarkOf } from "../retention/watermarks";
 
 /** A verified lane header and its known signatures, keyed by checksummed signer address. */
 export interface AttestedHeader extends StoredHeader {
@@ -65,12 +66,13 @@ export class AttestationRepository {
   /**
    * Restores one of this operator's own signatures that was lost from the store but kept by a peer, so that no
    * conflicting content is signed for its positions. The lane header is not marked as verified.
-   * @returns False if the signature was already stored.
+   * @returns False if the signature was already stored, or if its block has been pruned.
    * @throws `SIGNING_CONFLICT`, like {@link sign}.
    */
   async adopt(lane: LaneEnds, attestation: Attestation): Promise<boolean> {
     const { header, signature } = attestation;
     return atomically(this.db, async (tx) => {
+      if (await isPruned(tx, laneSeries(lane, "block"), header.sourceBlock)) return false;
       const id = await ensureLane(tx, lane);
       const row = headerRow(lane, id, header, false);
       const by = attestation.signer.toLowerCase();
@@ -134,8 +136,10 @@ export class AttestationRepository {
     return atomically(this.db, async (tx) => {
       const id = await ensureLane(tx, lane);
       const unverified = new Map<string, number>();
+      const pruned = (await watermarkOf(tx, laneSeries(lane, "block"))) ?? -1n;
       let storedCount = 0;
       for (const { header, signer: address, signature } of attestations) {
+        if (header.sourceBlock <= pruned) continue;
         const signer = address.toLowerCase();
         const row = headerRow(lane, id, header, false);
         const known = await tx

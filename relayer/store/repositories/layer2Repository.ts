@@ -5,10 +5,13 @@ import { RelayerError } from "../../../runtime/errors";
 import type { CertificateSigner, SignedCertificate } from "../../../runtime/ports";
 import { atomically } from "../atomically";
 import type { Schema } from "../schema";
+import { requireUnpruned, rollupSeries } from "../retention/watermarks";
 
 /** A fraud proof that this operator is preparing. */
 export interface StoredProof {
   readonly batchHash: string;
+  /** The batch's number. */
+  readonly number: bigint;
   readonly prover: string;
   readonly segment: number;
   /** 32 bytes of hex. */
@@ -176,11 +179,11 @@ export class Layer2Repository {
   /** Returns the stored proof of this batch and prover, or stores `proof`. */
   async claimProof(rollup: RollupTarget, proof: StoredProof): Promise<StoredProof> {
     return atomically(this.db, async (tx) => {
-      const { batchHash, segment, salt } = proof;
+      const { batchHash, number, segment, salt } = proof;
       const prover = proof.prover.toLowerCase();
       await tx
         .insertInto("rollup_proofs")
-        .values({ ...columns(rollup), batch_hash: batchHash, prover, segment: BigInt(segment), salt })
+        .values({ ...columns(rollup), batch_hash: batchHash, number, prover, segment: BigInt(segment), salt })
         .onConflict((conflict) => conflict.doNothing())
         .execute();
       const row = await tx
@@ -190,7 +193,7 @@ export class Layer2Repository {
         .where("batch_hash", "=", batchHash)
         .where("prover", "=", prover)
         .executeTakeFirstOrThrow();
-      return { batchHash, prover: proof.prover, segment: Number(row.segment), salt: row.salt };
+      return { batchHash, number, prover: proof.prover, segment: Number(row.segment), salt: row.salt };
     });
   }
 }
@@ -223,6 +226,7 @@ async function claim(
     .values({ chain_id, rollup: address, signer, number, batch_hash: batchHash })
     .onConflict((conflict) => conflict.doNothing())
     .execute();
+  await requireUnpruned(tx, rollupSeries(rollup, "batch"), number);
   const { batch_hash: signed } = await tx
     .selectFrom("rollup_signed")
     .select("batch_hash")

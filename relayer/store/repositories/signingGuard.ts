@@ -6,6 +6,7 @@ import { headerDigest, type Header, type Target } from "../../../protocol/crossc
 import { RelayerError } from "../../../runtime/errors";
 import { laneId } from "./laneRepository";
 import type { Schema } from "../schema";
+import { requireUnpruned, signedSeries } from "../retention/watermarks";
 
 /*
  * Prevents this validator's signing key from signing conflicting content (equivocation), and detects equivocation by
@@ -16,7 +17,8 @@ export const laneTarget = (lane: LaneEnds): Target => ({ chainId: lane.targetCha
 
 /**
  * Records the content that `signer` signs for a position.
- * @throws `SIGNING_CONFLICT` if the signer has already signed different content for that position.
+ * @throws `SIGNING_CONFLICT` if the signer has already signed different content for that position, or if the
+ * position has been pruned.
  */
 export async function claim(
   tx: Transaction<Schema>,
@@ -28,6 +30,7 @@ export async function claim(
     .values({ signer, scope, kind, key: position, content })
     .onConflict((conflict) => conflict.doNothing())
     .execute();
+  await requireUnpruned(tx, signedSeries({ scope, kind }), position);
   const stored = await tx
     .selectFrom("signed")
     .select("content")

@@ -12,6 +12,9 @@ import { Store } from "../../../relayer/store/store";
 import { systemClock } from "../../../runtime/systemClock";
 import { LANE, headerAt, messagesUpTo, testSigner } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { describeMessage } from "../../../relayer/app/status/messageStatus";
+import type { RelayerConfig } from "../../../relayer/config/config";
+import { pruneAfterWindow } from "../../support/store/pruning";
 
 const QUERY = "source=31337&target=31338";
 
@@ -49,6 +52,25 @@ describe("relayer API", () => {
   afterEach(async () => {
     await api.close();
     await store.close();
+  });
+
+  it("reports what has been pruned, to a peer and in `inspect`", async () => {
+    for (const seq of [1n, 2n, 3n]) {
+      const header = headerAt(seq, seq, id(`acc ${seq}`));
+      await store.blocks.record(LANE, { cursor: seq, messages: messagesUpTo(seq, seq), results: [], header });
+      await store.attestations.sign(LANE, header, signer);
+    }
+    await pruneAfterWindow((time) => store.retention.pruneLane(LANE, { acknowledged: 3n, ackSeq: 0n, time }));
+    const queries = [`messages?from=2`, `messages?from=3`, `attestations?after=1`, `attestations?after=2`];
+    const responses = await Promise.all(queries.map((query) => get(`/${query}&${QUERY}`)));
+    expect(responses.map(({ body }) => body.prunedThrough)).to.deep.equal(["2", undefined, "2", undefined]);
+    expect(parseAttestations(responses[2]?.body)).to.have.length(1);
+
+    const chains = [LANE.sourceChainId, LANE.targetChainId].map((chainId) => ({ chainId, name: `${chainId}` }));
+    const statusOf = async (seq: bigint) =>
+      (await describeMessage({ chains } as unknown as RelayerConfig, store, LANE, seq)).at(-1);
+    expect(await statusOf(2n)).to.match(/pruned/);
+    expect(await statusOf(4n)).not.to.match(/pruned/);
   });
 
   const wrong: readonly (readonly [string, string])[] = [

@@ -288,7 +288,7 @@ describe("relayer configuration", () => {
       pollMs: 2_000,
       directory: resolve("/etc/relayer/data/rollup"),
       cacheMegabytes: 512,
-      snapshots: undefined,
+      snapshots: resolve("/etc/relayer/data/snapshots"),
       snapshotHours: 24,
       peers: [],
       payout: undefined,

@@ -133,6 +133,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
   describe("proofs of fraud", () => {
     const proof = (salt: string, segment = 3) => ({
       batchHash: id("false"),
+      number: 7n,
       prover: signer.address,
       segment,
       salt: id(salt),

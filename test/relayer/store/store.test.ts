@@ -28,6 +28,7 @@ import { startPostgres, type LocalPostgres } from "../../support/store/postgres"
 import { until } from "../../support/scenes/operators";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
+import { shouldPrune } from "./retentionStore";
 import { LANE, headerAt, messagesUpTo, resultAt, testSigner } from "../../support/store/storeSamples";
 import { failure } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -90,6 +91,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
 
   shouldKeepARollup(() => store, open);
   shouldLeaseAccounts(() => store, open);
+  shouldPrune(() => store, open);
 
   describe("migrations", () => {
     const withEngine = async <T>(at: StoreLocation, step: (engine: StoreEngine) => Promise<T>): Promise<T> => {

@@ -9,6 +9,8 @@ import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
+import { Store } from "../../../relayer/store/store";
+import { pruneAfterWindow } from "../../support/store/pruning";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -94,6 +96,18 @@ describe("SimpleTxManager", () => {
     outcomes.push(await first.submit(request("a"), signal), await txManager().submit(request("a"), signal));
     expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(1);
     expect(await executed()).to.have.length(1);
+  });
+
+  it("pays once per key after the payment has been pruned [CHAIN-5]", async () => {
+    const pruned = await Store.open({ sqlite: ":memory:" });
+    store = pruned.transactions;
+    const pay = (key: string) => txManager().submit({ ...request(key), value: 1n }, signal);
+    const [first, { blockNumber: number }] = [await pay("a"), await pay("b")];
+    await pruneAfterWindow((timestamp) => pruned.retention.pruneTransactions(BigInt(CHAIN_ID), { number, timestamp }));
+    expect((await store.find(idOf("a")))?.attempts).to.be.empty;
+    expect(await pay("a")).to.deep.equal(first);
+    expect(await executed()).to.have.length(2);
+    await pruned.close();
   });
 
   it("reports a transaction that reverted on chain as one that did not succeed", async () => {

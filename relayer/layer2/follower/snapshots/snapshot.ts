@@ -32,10 +32,10 @@ const WRITE_BYTES = 1_048_576;
 /** The number of leaves that are written to a ledger at once when loading a snapshot. */
 const LEAVES_AT_ONCE = 4_096;
 /**
- * The maximum number of L1 queue entries in a snapshot. The backlog of unprocessed entries is never expected to be
- * larger.
+ * The maximum number of L1 queue entries in a snapshot. A node that loads a snapshot fetches any further ones
+ * individually.
  */
-const MAX_ENTRIES = 100_000;
+export const MAX_ENTRIES = 100_000;
 /**
  * The maximum size of an encoded leaf. The largest leaf is a full game session with the largest game state. In a
  * waiting session, the setup, invited players and items together take less space than that state.

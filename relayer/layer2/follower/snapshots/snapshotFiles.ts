@@ -1,12 +1,13 @@
-import { createReadStream } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { Batch } from "../../../../protocol/layer2/batch";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import type { RollupConfig } from "../../../config/config";
 import type { EmitRollup } from "../followerEvents";
 import type { Follower } from "../follower";
 import type { QueueReader } from "../queueReader";
-import { writeSnapshot } from "./snapshot";
+import { MAX_ENTRIES, writeSnapshot } from "./snapshot";
 
 /**
  * The number of snapshots retained on disk. The previous one is retained because a peer may still be downloading it.
@@ -16,7 +17,7 @@ const NAME = /^([0-9]{1,20})-0x[0-9a-f]{64}\.snapshot$/;
 
 /** Manages a directory of state snapshots of final batches. The newest snapshot is served to peers. */
 export class SnapshotFiles {
-  private written: bigint | undefined;
+  private written: Batch | undefined;
 
   constructor(
     private readonly directory: string,
@@ -24,10 +25,15 @@ export class SnapshotFiles {
     private readonly everySeconds: bigint,
   ) {}
 
+  /** The batch of the newest snapshot that `keep` has written or found, or undefined if there is none yet. */
+  get batch(): Batch | undefined {
+    return this.written;
+  }
+
   /** Returns the paths of the stored snapshots, newest first. */
   async paths(): Promise<readonly string[]> {
-    await mkdir(this.directory, { recursive: true });
-    const names = (await readdir(this.directory)).filter((name) => NAME.test(name));
+    // The directory is created with the first snapshot. A process that only serves snapshots may be unable to write.
+    const names = (existsSync(this.directory) ? await readdir(this.directory) : []).filter((name) => NAME.test(name));
     return names.sort((a, b) => (numberOf(a) > numberOf(b) ? -1 : 1)).map((name) => join(this.directory, name));
   }
 
@@ -49,17 +55,19 @@ export class SnapshotFiles {
     const { final, settled } = node.replica;
     const { at } = node;
     if (at === undefined || settled === undefined || final.batch.number === 0n) return;
-    if (this.written !== undefined && final.batch.time < this.written + this.everySeconds) return;
+    if (this.written !== undefined && final.batch.time < this.written.time + this.everySeconds) return;
     const from = final.batch.state.queue;
-    const entries = await queue.entries(from, at.head.queueLength, at.block, signal);
+    const max = from + BigInt(MAX_ENTRIES);
+    const entries = await queue.entries(from, at.head.queueLength < max ? at.head.queueLength : max, at.block, signal);
     const path = join(this.directory, `${final.batch.number}-${final.hash}.snapshot`);
     const known = await this.paths();
     if (!known.includes(path)) {
+      await mkdir(this.directory, { recursive: true });
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
       for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) await rm(old, { force: true });
     }
-    this.written = final.batch.time;
+    this.written = final.batch;
   }
 }
 

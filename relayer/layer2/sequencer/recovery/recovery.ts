@@ -54,8 +54,6 @@ export interface RecoveredState {
   openedAt: number;
   /** How long the open batch stays open if it could not consume all L1 queue entries (see `WorkBudget.holdMs`). */
   holdMs: number;
-  /** Bytes of transactions logged since the last checkpoint. */
-  logged: number;
 }
 
 export interface RecoveryOptions {
@@ -194,7 +192,6 @@ export class Recovery {
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
       holdMs: 0,
-      logged: written.tailBytes,
     };
   }
 

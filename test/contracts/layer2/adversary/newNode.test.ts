@@ -18,6 +18,8 @@ import { until } from "../../../support/scenes/operators";
 import { PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { ALICE, BOB, openScene, type Scene } from "../../../support/layer2/lies";
 import { InProcessReader } from "../../../support/layer2/adversary";
+import { PeerList } from "../../../../relayer/role/peerList";
+import { RelayerError } from "../../../../runtime/errors";
 
 const TIMEOUT_MS = 240_000;
 
@@ -33,7 +35,7 @@ describe("a new node of a rollup", function () {
     { fixture, layer2 }: Scene,
     snapshots: SnapshotFiles,
     peers: readonly NodePeer[] = [],
-    more: Pick<RollupDeps, "snapshotMs" | "storage"> = {},
+    more: Partial<Pick<RollupDeps, "snapshotMs" | "storage" | "peersListed" | "peers" | "reader" | "clock">> = {},
   ): Promise<{ readonly runner: RollupRunner; readonly events: readonly FollowerEvent[] }> {
     const events: FollowerEvent[] = [];
     const reader = new InProcessReader() as unknown as RollupDeps["reader"];
@@ -87,6 +89,46 @@ describe("a new node of a rollup", function () {
     expect(hexlify(replica.settled!.state().root)).to.equal(layer2.batches[2]!.batch.state.root);
     expect(replica.prove(BOB.balance, "final")?.batch.number).to.equal(3n);
     expect(replica.prove(BOB.balance, "latest")?.batch.number).to.equal(4n);
+  });
+
+  /** Returns a peer whose snapshot holds the rollup's latest batch. */
+  async function peerWithSnapshot(scene: Scene): Promise<NodePeer> {
+    await time.increase(PARAMS.challengeSeconds);
+    const files = new SnapshotFiles(join(directory, "peer"), 3_600n);
+    await followed(scene, files);
+    return { publicUrl: "memory", snapshot: () => files.newest() } as unknown as NodePeer;
+  }
+
+  it("waits for the registered peers before it decides where to start", async () => {
+    const scene = await openScene();
+    const peer = await peerWithSnapshot(scene);
+    const list = new PeerList({ peers: { static: [], fromRegistry: true }, api: { publicUrl: undefined }, chains: [] });
+    const { events } = await followed(scene, new SnapshotFiles(directory, 3_600n), [], {
+      peers: list.madeBy(() => peer),
+      peersListed: (signal) => {
+        setImmediate(() => list.announce([peer.publicUrl]));
+        return list.listed(signal);
+      },
+    });
+    expect(events.filter(({ kind }) => kind === "batch_applied")).to.be.empty;
+  });
+
+  it("looks for a snapshot again if no peer had one and the old batches are unavailable", async () => {
+    const scene = await openScene();
+    const peer = await peerWithSnapshot(scene);
+    const reader = new InProcessReader() as unknown as RollupDeps["reader"];
+    const fromBody = reader.fromBody.bind(reader);
+    let failures = 0;
+    reader.fromBody = async (number, ...rest) => {
+      if (number === scene.fixture.beginning.blockNumber) return fromBody(number, ...rest);
+      failures += 1;
+      throw new RelayerError("DATA_UNAVAILABLE", "the block was pruned", { retriable: true });
+    };
+    const { runner } = await followed(scene, new SnapshotFiles(directory, 3_600n), [], {
+      ...{ reader, peers: () => (failures === 0 ? [] : [peer]) },
+      clock: { ...systemClock, monotonic: () => failures * 3_600_000 },
+    });
+    expect(runner.node?.replica.final.hash).to.equal(scene.layer2.latest.hash);
   });
 
   it("continues from its saved state, and not from that of another chain [FOLLOWER-7]", async () => {

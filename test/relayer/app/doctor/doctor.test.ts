@@ -66,7 +66,7 @@ describe("relayer doctor", () => {
   });
 
   it("makes no file and no folder", async () => {
-    const files = { rollup: { snapshots: "snapshots" }, store: { sqlite: "data/relayer.sqlite" } };
+    const files = { roles: { certifier: true }, store: { sqlite: "data/relayer.sqlite" } };
     const all = await findings(configured(files, { deployment: writeDeploymentFile(31337, { Rollup: gateway }) }));
     expect(
       all.filter(({ subject }) => subject === "store" || subject === "snapshots").map(({ ok }) => ok),

@@ -128,6 +128,14 @@ describe("a sequencer that takes over", () => {
     await again.stop();
   });
 
+  it("writes a checkpoint even if its log holds only deposits", async () => {
+    const chain = new MemoryChain();
+    fund(chain, 3);
+    const running = await begin(newDirectory(), chain, { checkpointBytes: 100 });
+    await until(() => running.events.some(({ kind }) => kind === "checkpointed"));
+    await running.stop();
+  });
+
   it("begins again from a checkpoint, at the same root", async () => {
     const chain = new MemoryChain();
     fund(chain, 3);
