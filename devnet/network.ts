@@ -76,12 +76,18 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly sponsored?: readonly number[];
   /** The challenge period of a batch, in seconds. Defaults to 60. */
   readonly challengeSeconds?: number;
+  /** Changes the deployment parameters of each chain. By default, they are those of `localParameters`. */
+  readonly adjust?: (parameters: DeploymentParameters) => DeploymentParameters;
+  /** Settings that replace those of the standalone sequencer, as under `rollup.sequencer` in `relayer.yaml`. */
+  readonly sequencerSettings?: object;
   /** Interval at which processes poll a chain. Default: the time between two blocks, as on BSC. */
   readonly pollMs?: number;
   /** Returns the RPC URLs that a process uses for a chain. Defaults to the URL of the chain's node. */
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
   /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
   readonly preload?: string;
+  /** Module that the standalone sequencer loads first. Default none. */
+  readonly sequencerPreload?: string;
   /** URL of a PostgreSQL database, with which the first operator runs two relayers and an API-only process. */
   readonly postgres?: string;
   /** The compiled contracts. Default: the last build. */
@@ -225,7 +231,7 @@ async function startProcesses(
 }
 
 async function deployBoth(
-  { directory, layer2 = false, isFunded = false, apps, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
+  { directory, layer2, isFunded, apps, challengeSeconds, sitePort, adjust, onProgress }: LocalNetworkOptions,
   home: ChainNode,
   remote: ChainNode,
   operators: readonly LocalOperator[],
@@ -235,7 +241,7 @@ async function deployBoth(
   const common = { multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) };
   const optionsOf = (node: ChainNode, parameters: DeploymentParameters): DeploymentOptions => ({
     signer: node.account(ACCOUNTS.deployer),
-    parameters,
+    parameters: adjust?.(parameters) ?? parameters,
     // Lets tasks find the contracts while the network runs.
     deploymentStore: fileDeploymentStore(deploymentPathOf(directory, node)),
     artifacts,
@@ -318,7 +324,7 @@ async function startSequencer(
   home: LocalChain,
   operators: readonly LocalOperator[],
 ): Promise<RelayerProcess> {
-  const { directory, sponsored = [] } = options;
+  const { directory, sponsored = [], sequencerPreload: preload } = options;
   const port = await freePort();
   const folder = join(directory, "sequencer");
   mkdirSync(folder, { recursive: true });
@@ -326,12 +332,13 @@ async function startSequencer(
     chain: await chainFile("sequencer", home, options),
     rollup: rollupFile(options),
     sponsored,
+    settings: options.sequencerSettings,
     privateKey: (home.account(ACCOUNTS.sequencer).signer as Wallet).privateKey,
     port,
     peers: operators.map(({ url }) => url),
   });
   const url = `http://127.0.0.1:${port}`;
-  return startRelayerProcess(stringify(yaml), { name: "sequencer", url, directory: folder });
+  return startRelayerProcess(stringify(yaml), { name: "sequencer", url, directory: folder, preload });
 }
 
 /**

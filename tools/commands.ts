@@ -28,6 +28,7 @@ export const COMMANDS = {
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
     attack: [...PLAIN, "tools/bench/attack.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
+    soak: [...PLAIN, "tools/bench/soak.ts"],
   },
   fuzz: {
     ledger: [...HARDHAT, "tools/fuzz/ledger.ts"],

@@ -158,7 +158,7 @@ export class RollupRunner {
       await running.node.step(signal);
     } catch (error) {
       if (error instanceof RelayerError && BEGIN_AGAIN.has(error.code)) this.running = undefined;
-      else if (this.needsSnapshot(running, error)) {
+      else if (await this.needsSnapshot(running, error, signal)) {
         await running.node.replica.save(true);
         this.running = undefined;
       }
@@ -171,15 +171,15 @@ export class RollupRunner {
   }
 
   /**
-   * Returns true if the node should look for a snapshot again. That is the case if it is more than a challenge period
-   * behind or has not executed a batch yet, and cannot get the next batch's data. For example, no peer may have been
-   * reachable when it started.
+   * Returns true if the node should look for a snapshot again, because it is more than a challenge period behind and
+   * cannot get the data of the batches in between. For example, no peer may have been reachable when it started.
    */
-  private needsSnapshot({ node: { replica }, openedAt }: Running, error: unknown): boolean {
+  private async needsSnapshot({ node, openedAt }: Running, error: unknown, signal: AbortSignal): Promise<boolean> {
     if (!(error instanceof RelayerError) || error.code !== "DATA_UNAVAILABLE") return false;
-    const { clock, peers } = this.deps;
-    const isDue = clock.monotonic() >= openedAt + SNAPSHOT_RETRY_MS;
-    return isDue && peers().length > 0 && replica.at.hash === replica.final.hash;
+    const { clock, peers, reader } = this.deps;
+    if (clock.monotonic() < openedAt + SNAPSHOT_RETRY_MS || peers().length === 0) return false;
+    const { challengeSeconds } = await this.readers.domain(signal);
+    return node.replica.at.batch.postedAt + challengeSeconds <= (await reader.finalized(signal)).timestamp;
   }
 
   /**

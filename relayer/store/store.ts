@@ -8,7 +8,7 @@ import { ChannelRepository } from "./repositories/channelRepository";
 import { DeliveryRepository } from "./repositories/deliveryRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
-import { RetentionRepository } from "./retention/retentionRepository";
+import { RetentionRepository } from "./repositories/retentionRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, requireVersion, storeVersion } from "./migrate";
 import { openPostgres } from "../../runtime/sql/postgres";

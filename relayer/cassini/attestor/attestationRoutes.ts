@@ -10,7 +10,7 @@ import type { Clock } from "../../../runtime/ports";
 import type { AttestationRepository } from "../../store/repositories/attestationRepository";
 import type { BlockRepository } from "../../store/repositories/blockRepository";
 import { prunedField } from "../../store/retention/prunedField";
-import type { RetentionRepository } from "../../store/retention/retentionRepository";
+import type { RetentionRepository } from "../../store/repositories/retentionRepository";
 import { laneSeries, rotationSeries } from "../../store/retention/watermarks";
 import { targetOf } from "../lane";
 import { PAGE_LIMIT, WAIT_LIMIT_MS } from "./peerMessages";

@@ -3,7 +3,7 @@ import { id } from "ethers";
 import type { Header } from "../../../protocol/crosschain/header";
 import { laneTarget } from "../../../relayer/store/repositories/signingGuard";
 import { ROWS_PER_STEP } from "../../../relayer/store/retention/deleteOldest";
-import { NONCES_PER_STEP } from "../../../relayer/store/retention/retentionRepository";
+import { NONCES_PER_STEP } from "../../../relayer/store/repositories/retentionRepository";
 import {
   EVIDENCE_SECONDS,
   PERIOD_SECONDS,

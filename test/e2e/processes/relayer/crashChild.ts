@@ -72,6 +72,7 @@ class Fuse {
       leases: all.leases,
       channels: this.around(all.channels),
       rollup: this.around(all.rollup),
+      retention: all.retention,
       followedEpochs: this.around(all.followedEpochs),
     };
   }

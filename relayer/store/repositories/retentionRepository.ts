@@ -8,11 +8,11 @@ import type { VerifiedBlock } from "../../../runtime/ports";
 import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { lockAccount, senderOf } from "../accountLock";
 import { atomically } from "../atomically";
-import { BlockRepository, verifiedHeaders } from "../repositories/blockRepository";
-import { laneId } from "../repositories/laneRepository";
+import { BlockRepository, verifiedHeaders } from "./blockRepository";
+import { laneId } from "./laneRepository";
 import type { Schema } from "../schema";
-import { deleteOldest, type Expired } from "./deleteOldest";
-import { EVIDENCE_SECONDS, TRANSACTION_SECONDS, expiredBelow, type Settled } from "./retentionWindows";
+import { deleteOldest, type Expired } from "../retention/deleteOldest";
+import { EVIDENCE_SECONDS, TRANSACTION_SECONDS, expiredBelow, type Settled } from "../retention/retentionWindows";
 import {
   laneScope,
   laneSeries,
@@ -21,7 +21,7 @@ import {
   rollupSeries,
   rotationSeries,
   watermarkOf,
-} from "./watermarks";
+} from "../retention/watermarks";
 
 /** The number of nonces that one step prunes. It is small because a transaction can carry a whole batch. */
 export const NONCES_PER_STEP = 32n;
@@ -45,7 +45,7 @@ export interface LaneProgress {
 export class RetentionRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
-  /** Returns the highest pruned position of a series (see `watermarks.ts`), or undefined if nothing was pruned. */
+  /** Returns the highest pruned position of a series (see `retention/watermarks.ts`), or undefined if nothing was pruned. */
   prunedThrough(series: string): Promise<bigint | undefined> {
     return watermarkOf(this.db, series);
   }
