@@ -27,7 +27,7 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci
-      - run: docker build --tag cos-gamenet .
+      - run: docker build --tag cos-gamenet --build-arg SOURCE_COMMIT="$GITHUB_SHA" .
       - run: docker build --tag cos-gamenet-proxy --target proxy .
       - name: Run the entry points as the images' own user
         run: |

@@ -34,8 +34,8 @@ export async function openContext(
   const keyOptions: KeyOptions = { prompt, warn: (message, context) => log.warn(context, message) };
   const { signers, senderKey } = await openKeys(config, signerMonitor, keyOptions);
   requireTrustedBlocks(config);
-  const state = followsRollup(config) ? config.rollup?.directory : undefined;
-  for (const folder of [state, config.rollup?.snapshots, config.rollup?.sequencer?.directory]) {
+  const followed = followsRollup(config) ? config.rollup : undefined;
+  for (const folder of [followed?.directory, followed?.snapshots, followed?.sequencer?.directory]) {
     if (folder !== undefined) requireUsable("write", folder);
   }
   const lock = lockStore(config.store);

@@ -245,6 +245,8 @@ export interface Schema {
     rollup: string;
     batch_hash: string;
     prover: string;
+    /** The batch's number. */
+    number: bigint;
     segment: bigint;
     /** Salt of the published commitment. */
     salt: string;
@@ -265,6 +267,18 @@ export interface Schema {
     hash: string;
     /** A JSON array with the BLS keys of recently verified validator sets. */
     bls_keys: string;
+  };
+  /** The highest pruned position of each series of rows. `retention/watermarks.ts` defines the series. */
+  watermarks: {
+    series: string;
+    position: bigint;
+  };
+  /** How far each series had settled in each hour of its retention window. */
+  settlements: {
+    series: string;
+    /** The end of the hour by the chain's clock, in Unix seconds. */
+    time: bigint;
+    position: bigint;
   };
   /** One row that a process updates to test whether the store is writable. */
   write_checks: {

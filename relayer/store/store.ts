@@ -10,6 +10,7 @@ import { DeliveryRepository } from "./repositories/deliveryRepository";
 import { EvidenceRepository } from "./repositories/evidenceRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
+import { RetentionRepository } from "./repositories/retentionRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, schemaVersion } from "../../runtime/sql/migrate";
 import { STORE_SCHEMA, requireVersion } from "./storeSchema";
@@ -39,6 +40,7 @@ export class Repositories {
   readonly leases: LeaseRepository;
   readonly channels: ChannelRepository;
   readonly rollup: Layer2Repository;
+  readonly retention: RetentionRepository;
   readonly followedEpochs: FollowedEpochRepository;
 
   /** @param attested Called after a signature was stored. */
@@ -55,6 +57,7 @@ export class Repositories {
     this.leases = new LeaseRepository(db, kind);
     this.channels = new ChannelRepository(db);
     this.rollup = new Layer2Repository(db, attested);
+    this.retention = new RetentionRepository(db);
     this.followedEpochs = new FollowedEpochRepository(db);
   }
 }

@@ -20,6 +20,7 @@ import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
+import { pruneTransactions } from "./pruneTransactions";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
@@ -58,6 +59,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
       (signal: AbortSignal) => watchChecks(checks, { metrics, log, clock }, signal),
       (signal: AbortSignal) => deps.signerMonitor.run(signal),
+      (signal: AbortSignal) => pruneTransactions(config.chain.chainId, deps, signal),
     ];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
   } catch (error) {

@@ -32,7 +32,7 @@ export function dataDirectories(config: RelayerConfig): readonly DataDirectory[]
     ...entry("store", "sqlite" in store ? dirname(store.sqlite) : undefined),
     ...entry("layer 2", followsRollup(config) ? rollup?.directory : undefined),
     ...entry("sequencer", rollup?.sequencer?.directory, CHECKPOINTS * (rollup?.sequencer?.checkpointBytes ?? 0)),
-    ...entry("snapshots", rollup?.snapshots),
+    ...entry("snapshots", followsRollup(config) ? rollup?.snapshots : undefined),
   ];
 }
 

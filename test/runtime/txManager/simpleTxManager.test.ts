@@ -11,6 +11,8 @@ import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
+import { Store } from "../../../relayer/store/store";
+import { pruneAfterWindow } from "../../support/store/pruning";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -165,6 +167,18 @@ describe("SimpleTxManager", () => {
       await node.rpc("evm_setAutomine", [true]);
       await outcome.catch(() => undefined);
     });
+  });
+
+  it("pays once per key after the payment has been pruned [CHAIN-5]", async () => {
+    const pruned = await Store.open({ sqlite: ":memory:" });
+    store = pruned.transactions;
+    const pay = (key: string) => txManager().submit({ ...request(key), value: 1n }, signal);
+    const [first, { blockNumber: number }] = [await pay("a"), await pay("b")];
+    await pruneAfterWindow((timestamp) => pruned.retention.pruneTransactions(BigInt(CHAIN_ID), { number, timestamp }));
+    expect((await store.find(idOf("a")))?.attempts).to.be.empty;
+    expect(await pay("a")).to.deep.equal(first);
+    expect(await executed()).to.have.length(2);
+    await pruned.close();
   });
 
   it("reports a transaction that reverted on chain as one that did not succeed", async () => {

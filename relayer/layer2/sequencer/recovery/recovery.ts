@@ -56,8 +56,6 @@ export interface RecoveredState {
   openedAt: number;
   /** How long the open batch stays open if it could not consume all L1 queue entries (see `WorkBudget.holdMs`). */
   holdMs: number;
-  /** Bytes of transactions logged since the last checkpoint. */
-  logged: number;
 }
 
 export interface RecoveryOptions {
@@ -197,7 +195,6 @@ export class Recovery {
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
       holdMs: 0,
-      logged: written.tailBytes,
     };
   }
 

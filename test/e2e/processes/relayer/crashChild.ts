@@ -73,6 +73,7 @@ class Fuse {
       leases: all.leases,
       channels: this.around(all.channels),
       rollup: this.around(all.rollup),
+      retention: all.retention,
       followedEpochs: this.around(all.followedEpochs),
       unverifiedHeaders: this.around(all.unverifiedHeaders),
       evidence: this.around(all.evidence),
