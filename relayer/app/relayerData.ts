@@ -1,5 +1,5 @@
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import { database, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
+import { absentDatabase, database, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
 import type { RelayerConfig } from "../config/config";
 import { sequencerData } from "../layer2/sequencer/storage/logBackup";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
@@ -23,5 +23,10 @@ export function relayerBackupPlan(path: string, environment: ConfigEnvironment):
       ? [`The password of the ${name} key is not in the backup, because ${name}.passwordFile is not set.`]
       : [],
   );
-  return { program: "relayer", config: path, items: relayerData(config), notes };
+  return {
+    program: "relayer",
+    config: path,
+    items: relayerData(config),
+    notes: [...absentDatabase(config.store), ...notes],
+  };
 }

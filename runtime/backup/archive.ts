@@ -1,4 +1,4 @@
-import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { createReadStream, createWriteStream, existsSync, statfsSync } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { Readable, pipeline as connect } from "node:stream";
@@ -19,6 +19,8 @@ import { decrypt, encrypt } from "./encryption";
 
 const MAX_RECORD_BYTES = 65_536;
 const PIECE_BYTES = 1_048_576;
+/** Disk space that a backup leaves free, because the running program stops if it cannot write. */
+const RESERVED_BYTES = 256_000_000;
 
 const versioned = z.object({ version: z.string().regex(/^\d+\.\d+\.\d+/) });
 const manifestCodec = versioned.extend({
@@ -50,6 +52,18 @@ function isSafeName(name: string): boolean {
 
 export const backupFailed = (message: string): RelayerError => new RelayerError("BACKUP_FAILED", message);
 
+/** Throws BACKUP_FAILED unless `bytes` fit into a folder without using the last of its disk's space. */
+export function requireRoom(folder: string, bytes: number): void {
+  const { blocks, bavail, bsize } = statfsSync(folder);
+  const missing = bytes + RESERVED_BYTES - bavail * bsize;
+  // Some network file systems report no size.
+  if (blocks === 0 || missing <= 0) return;
+  throw backupFailed(
+    `The backup would fill the disk of ${folder}, so nothing was written. Free up at least ` +
+      `${Math.ceil(missing / 1_000_000)} MB there, for example by deleting old backups.`,
+  );
+}
+
 function record(value: object | null): Buffer {
   const [length, json] = [Buffer.alloc(4), Buffer.from(JSON.stringify(value))];
   if (json.length > MAX_RECORD_BYTES) throw new RangeError(`A backup record of ${json.length} bytes is too long.`);
@@ -57,10 +71,15 @@ function record(value: object | null): Buffer {
   return Buffer.concat([length, json]);
 }
 
-async function* records(manifest: Manifest, files: AsyncIterable<ArchivedFile>): AsyncGenerator<Uint8Array> {
+async function* records(
+  manifest: Manifest,
+  files: AsyncIterable<ArchivedFile>,
+  folder: string,
+): AsyncGenerator<Uint8Array> {
   yield record(manifest);
   for await (const { name, size, bytes } of files) {
     if (!isSafeName(name)) throw backupFailed(`Cannot back up ${JSON.stringify(name)} because of its name. Rename it.`);
+    requireRoom(folder, size);
     yield record({ name, size });
     let read = 0;
     for await (const piece of bytes) {
@@ -82,7 +101,7 @@ export interface WriteOptions {
 /**
  * Writes an encrypted backup that only its owner can read. The file appears at `path` only when it is complete and on
  * disk.
- * @throws BACKUP_FAILED if the file exists already.
+ * @throws BACKUP_FAILED if the file exists already, or would fill its disk.
  */
 export async function writeArchive(
   path: string,
@@ -95,7 +114,7 @@ export async function writeArchive(
   const partial = `${path}.${crypto.randomUUID()}.partial`;
   try {
     await pipeline(
-      records(manifest, files),
+      records(manifest, files, dirname(path)),
       createGzip({ level: constants.Z_BEST_SPEED, chunkSize: PIECE_BYTES }),
       (plain: AsyncIterable<Uint8Array>) => encrypt(plain, password, cost),
       createWriteStream(partial, { flags: "wx", mode: 0o600, flush: true }),

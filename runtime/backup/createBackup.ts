@@ -75,7 +75,11 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
     remote.map((data) => `The backup does not contain ${data.title}. ${advice(data)}`);
   const manifest: Manifest = {
     ...{ ...BUILD, program: plan.program, createdAt: new Date().toISOString(), config: configName },
-    notes: [...notes, ...remoteNotes((data) => `If it is lost, restore it before you start: ${data.restoreCommand}`)],
+    notes: [
+      ...notes,
+      ...config.moves,
+      ...remoteNotes((data) => `If it is lost, restore it before you start: ${data.restoreCommand}`),
+    ],
   };
   await writeArchive(path, manifest, files(), options);
   return [

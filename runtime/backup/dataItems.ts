@@ -6,10 +6,13 @@ import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
-import { backupFailed, type ArchivedFile } from "./archive";
+import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
 
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */
 const BUSY_TIMEOUT_MS = 10_000;
+
+/** False for the folder that a file system has at its mount point, which only root can read. */
+const isData = (name: string): boolean => name !== "lost+found";
 
 /** A consistent copy of one file. Its bytes must be read before the next copy is requested. */
 export interface FileCopy extends Omit<ArchivedFile, "name"> {
@@ -65,6 +68,18 @@ export function database(location: StoreLocation): readonly DataItem[] {
   ];
 }
 
+/**
+ * Returns a note if a store that `DATABASE_URL` can select has no SQLite file. The running program may have that variable
+ * although the backup command does not, and the backup would then lack the database without any sign of it.
+ */
+export const absentDatabase = (location: StoreLocation): readonly string[] =>
+  "sqlite" in location && !existsSync(location.sqlite)
+    ? [
+        `The database ${location.sqlite} is not in the backup, because it did not exist. ` +
+          "If the program runs with DATABASE_URL, set that variable for the backup command too.",
+      ]
+    : [];
+
 function withoutPassword(text: string): string {
   const url = new URL(text);
   url.password = "";
@@ -86,7 +101,7 @@ async function* copyTree(path: string, others: ReadonlySet<string>): AsyncGenera
   if (found === undefined) return;
   if (found.isDirectory()) {
     for (const name of (await unlessMissing(readdir(path))) ?? [])
-      if (!others.has(join(path, name))) yield* copyTree(join(path, name), others);
+      if (isData(name) && !others.has(join(path, name))) yield* copyTree(join(path, name), others);
     return;
   }
   if (!found.isFile()) throw backupFailed(`Cannot back up ${path} because it is not a regular file. Move it away.`);
@@ -101,6 +116,7 @@ async function* copyTree(path: string, others: ReadonlySet<string>): AsyncGenera
 /** Copies one committed state of a database, without blocking its writers. */
 async function* copySqlite(path: string): AsyncGenerator<FileCopy> {
   if (!existsSync(path)) return;
+  requireRoom(dirname(path), statSync(path).size);
   // The unencrypted copy stays next to the original, because the backup's destination may be less trusted.
   const folder = await mkdtemp(join(dirname(path), ".backup-"));
   try {
@@ -129,5 +145,7 @@ export function undeclaredFiles(path: string, items: readonly DataItem[]): reado
   if (items.some((item) => "path" in item && item.path === path)) return [];
   const found = statSync(path, { throwIfNoEntry: false });
   if (found?.isDirectory() !== true) return found === undefined ? [] : [path];
-  return readdirSync(path).flatMap((name) => undeclaredFiles(join(path, name), items));
+  return readdirSync(path)
+    .filter(isData)
+    .flatMap((name) => undeclaredFiles(join(path, name), items));
 }

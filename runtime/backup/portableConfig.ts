@@ -13,6 +13,8 @@ export interface PortableConfig {
   readonly text: string;
   /** The files and folders that the operator provides, each with the name of its setting and its absolute path. */
   readonly inputs: readonly { readonly setting: string; readonly path: string }[];
+  /** For each setting of data outside the file's folder, a sentence that says where a restore puts that data. */
+  readonly moves: readonly string[];
   /** Returns the name in a backup of a file at an absolute path, so that it is restored where `text` expects it. */
   nameOf(path: string): string;
 }
@@ -33,6 +35,7 @@ export function portableConfig(configPath: string): PortableConfig {
   const inputs: { setting: string; path: string }[] = [];
   /** The name in the backup of each folder or file that a name can start from. */
   const roots = new Map([[folder, ""]]);
+  const moves: string[] = [];
   let isChanged = false;
   visit(document, {
     Pair(_, { key, value }, ancestors) {
@@ -48,12 +51,19 @@ export function portableConfig(configPath: string): PortableConfig {
       if (local !== undefined && !isAbsolute(value.value) && !value.value.includes("..")) return;
       value.value = (local ?? roots.get(path)) || ".";
       isChanged = true;
+      if (local === undefined && DATA_SETTING.test(name)) {
+        moves.push(
+          `${setting}: a restore changes ${path} to ${value.value}. To use another disk, or the systemd unit, ` +
+            "move that data and change the setting before you start.",
+        );
+      }
     },
   });
   const longestFirst = [...roots].sort(([a], [b]) => b.length - a.length);
   return {
     text: isChanged ? document.toString({ lineWidth: 0 }) : original,
     inputs,
+    moves,
     nameOf(path) {
       for (const [root, name] of longestFirst) {
         const rest = inside(root, path);

@@ -2,7 +2,14 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { relayerData } from "../../relayer/app/relayerData";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import { database, plainFiles, rebuildable, restoreMarker, type DataItem } from "../../runtime/backup/dataItems";
+import {
+  absentDatabase,
+  database,
+  plainFiles,
+  rebuildable,
+  restoreMarker,
+  type DataItem,
+} from "../../runtime/backup/dataItems";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
 import { filesData } from "../files/filesData";
 import { indexerData } from "../indexer/indexerData";
@@ -35,6 +42,8 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
   const notes = Object.entries({ "proxy.certificate": proxy.certificate, "web.appDirectory": web.appDirectory })
     .filter(([, path]) => path !== undefined)
     .map(([setting, path]) => `${setting}: ${path} is not in the backup. Install it again on a new machine.`);
+  const stores = [site.sponsor.relayer, site.indexer, site.nostr, site.identity].map(({ store }) => store);
+  notes.push(...stores.flatMap(absentDatabase));
   return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
 }
 

@@ -115,8 +115,10 @@ describe("A backup", () => {
       ...{ directory: join(outside, "site"), signer: { keystore: join(folder, "keys/a.json") } },
     };
     writeFileSync(plan.config, JSON.stringify(settings));
-    const config = await restoreElsewhere(await backUp(plan));
+    const config = join(temporaryFolder("target-"), "relayer.yaml");
+    const lines = await restoreInto(dirname(config), await backUp(plan));
     const { chains, directory, signer } = parse(readFileSync(config, "utf8")) as typeof settings;
+    expect(lines.join()).to.contain(`! directory: a restore changes ${settings.directory} to ${directory}.`);
     const files = filesIn(dirname(config));
     expect([chains[0]!.deployment, `${directory}/facts`, signer.keystore].map((name) => files[name])).to.deep.equal([
       "deployment",
@@ -133,6 +135,23 @@ describe("A backup", () => {
     expect(lines.filter((line) => line.startsWith("!"))).to.have.lengthOf(1);
     expect(lines.at(-1)).to.contain(join(folder, "data/new/b"));
     expect(filesIn(dirname(await restoreElsewhere(file)))).not.to.have.any.keys("data/files/cache/a", "data/new/b");
+  });
+
+  it("ignores the folder that a file system has at its mount point", async () => {
+    const { folder, plan } = installation();
+    write(folder, { "data/lost+found/a": "a", "data/files/lost+found/b": "b" });
+    const file = join(temporaryFolder("backups-"), "backup");
+    expect(await createBackup({ ...plan, directory: join(folder, "data") }, file, BACKUP)).to.have.lengthOf(1);
+    expect(Object.keys(filesIn(dirname(await restoreElsewhere(file)))).join()).not.to.contain("lost+found");
+  });
+
+  it("stops before it fills the disk", async () => {
+    const { plan } = installation((at) => [
+      { path: "", copy: () => [{ path: join(at, "huge"), size: Number.MAX_SAFE_INTEGER, bytes: [] }] },
+    ]);
+    const backups = temporaryFolder("backups-");
+    expect((await failure(createBackup(plan, join(backups, "new"), BACKUP))).message).to.contain("would fill the disk");
+    expect(filesIn(backups)).to.deep.equal({});
   });
 
   it("leaves out PostgreSQL only on request, and gives the commands for it without the password", async () => {

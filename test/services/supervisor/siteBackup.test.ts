@@ -1,6 +1,6 @@
 import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, getBytes, parseEther } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
@@ -167,6 +167,8 @@ describe("A site's backup", () => {
     await stopAll();
     expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);
     renameSync(lost.directory, `${lost.directory}-lost`);
+    // A restored sequencer continues only after its account has stopped posting for a while.
+    await time.increase(120);
 
     const config = await restoreElsewhere(backup, "site");
     finishSiteRestore(config);
@@ -197,6 +199,13 @@ describe("A site's backup", () => {
     // The indexer's directory is declared file by file.
     const undeclared = pathsBelow(site.directory, site).filter((path) => !declared.includes(path));
     expect([...new Set(undeclared)]).to.deep.equal([site.indexer.directory]);
+  });
+
+  it("reports absent databases, because the site may run with a DATABASE_URL that the command lacks", async () => {
+    const site = await newSite("http://127.0.0.1:1");
+    const hints = (config: SiteConfig) => siteBackupPlan(config).notes.filter((note) => note.includes("DATABASE_URL"));
+    expect(hints(site)).to.have.lengthOf(4);
+    expect(hints(loadSiteConfig(site.path, { DATABASE_URL: "postgres://site@db/site" }))).to.deep.equal([]);
   });
 
   it("is refused for PostgreSQL and S3, with one command for each", async () => {

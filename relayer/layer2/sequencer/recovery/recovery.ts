@@ -37,6 +37,8 @@ import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchR
  * The limit is needed because a flood of queue entries may never end.
  */
 const MAX_CATCH_UPS = 16;
+/** Time in seconds that a running sequencer is given to get a sealed batch onto the chain. */
+const POSTING_SECONDS = 90;
 
 /** The sequencer's working state, which every recovery rebuilds. */
 export interface RecoveredState {
@@ -275,9 +277,12 @@ export class Recovery {
 
   /** Returns the Unix time in seconds of the first start after the log was restored from a backup, if it ever was. */
   private restoredAt(head: ChainHead): Promise<bigint | undefined> {
-    const times = [head.now, head.time, BigInt(Math.floor(this.deps.clock.now() / 1_000))];
-    const latest = times.reduce((a, b) => (a > b ? a : b));
-    return restorePoint(join(this.options.directory, RESTORE_MARKER), async () => latest);
+    return restorePoint(join(this.options.directory, RESTORE_MARKER), async () => this.now(head));
+  }
+
+  /** Returns the current Unix time in seconds, by the chain's clock or the local one, whichever is later. */
+  private now(head: ChainHead): bigint {
+    return [head.now, head.time, BigInt(Math.floor(this.deps.clock.now() / 1_000))].reduce((a, b) => (a > b ? a : b));
   }
 
   /**
@@ -286,18 +291,24 @@ export class Recovery {
    * `takeOver`.
    *
    * A restored log needs no confirmation for a batch that was opened by `restoredAt`, even if it is mined later. Only a
-   * process that is still running can open one after that time.
+   * process that is still running can open one after that time. The restored sequencer first waits for as long as such
+   * a process needs to post its next batch. Otherwise it would post first, and stop the process that has the newer log.
    */
   private async takeOver(
     log: WriteAheadLog,
-    { number, hash }: ChainHead,
+    head: ChainHead,
     restoredAt: bigint | undefined,
     signal: AbortSignal,
   ): Promise<RecoveredState> {
+    const { number, hash } = head;
     const state = await this.deps.states.latest(signal);
     if (state.number !== number) throw retriableError("the latest batch on chain changed while it was read");
-    const isExpected = this.options.takeOver || (restoredAt !== undefined && state.time <= restoredAt);
-    if (!isExpected && same(state.poster, this.deps.chain.poster)) throw postedElsewhere(number, hash);
+    if (!this.options.takeOver && same(state.poster, this.deps.chain.poster)) {
+      if (restoredAt === undefined || state.time > restoredAt) throw postedElsewhere(number, hash);
+      const quietSeconds = BigInt(Math.ceil((2 * this.options.limits.ageMs) / 1_000) + POSTING_SECONDS);
+      if (this.now(head) < state.time + quietSeconds)
+        throw retriableError("waiting to see whether the sequencer that was backed up is still posting batches");
+    }
     const transactions = await transactionsBehind(state.passed, log, this.deps);
     await log.close();
     const write = await this.createLog(state);

@@ -158,8 +158,11 @@ describe("a sequencer that is restored from an old backup", () => {
     await until(() => sequencer.progress.posted >= result.receipt.place.batch);
   }
 
-  /** Posts a transfer of 3, makes a backup, posts a transfer of 5, and restores the backup in another directory. */
-  async function restored() {
+  /**
+   * Posts a transfer of 3, makes a backup, posts a transfer of 5, and restores the backup in another directory.
+   * @param seconds Time that passes on the chain before the restore.
+   */
+  async function restored(seconds = 120n) {
     const [chain, original] = [new MemoryChain(), newDirectory()];
     fund(chain, 3);
     const lost = await begin(original, chain);
@@ -171,6 +174,7 @@ describe("a sequencer that is restored from an old backup", () => {
     const states = await stateOf(lost, chain);
     await lost.stop();
     chain.unsettled = 0;
+    chain.ahead += seconds;
     return { chain, states, directory: dirname(await restoreElsewhere(backup)) };
   }
 
@@ -181,6 +185,23 @@ describe("a sequencer that is restored from an old backup", () => {
     await post(again, 1n, 2n);
     expect(balance(again, 2)).to.equal(1_000_009n);
     await again.stop();
+  });
+
+  it("does not take over from a sequencer that is still posting [SEQ-3]", async () => {
+    const { chain, states, directory } = await restored(0n);
+    // The first look finds a batch from just before the restore, and the second one a batch from after it.
+    let looks = 0n;
+    const busy: StateSource = {
+      async latest(signal) {
+        const state = await states.latest(signal);
+        return { ...state, time: state.time + 3_600n * looks++ };
+      },
+    };
+    const outcome = await start(chain, directory, { states: busy }).then(
+      (running) => running.stop(),
+      (error: unknown) => error,
+    );
+    expect(outcome).to.have.property("code", "FOREIGN_BATCH");
   });
 
   it("still stops for a batch that its account opened after the restored log was first used [SEQ-3]", async () => {
