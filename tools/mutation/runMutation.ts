@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { readArguments } from "../arguments";
 import { Judge } from "./judge";
 import { moduleOf } from "../modules";
@@ -5,6 +6,9 @@ import { MODULES, SOURCES, load, save, summary, triedOf } from "./record";
 import { prepareTests, type TestRun } from "./testRun";
 
 // Entry point of `npm run mutation`. Mutants exist only in memory, and only the results file is written to disk.
+
+/** The environment variable that marks the process which tests one source file. */
+const IS_CHILD = "MUTATION_CHILD";
 
 /**
  * Retests a source file's surviving mutants, then tests those that have not been tried yet. Returns the number of
@@ -28,12 +32,27 @@ async function mutate(source: string, fresh: boolean, run: TestRun): Promise<num
   return results.survivors.length;
 }
 
+/**
+ * Tests a source file in a process of its own, and returns true if no mutant survived. The compiler and the chain keep
+ * memory for every mutant, so a single process would run out of it after a few files.
+ */
+function mutateInChild(source: string, fresh: boolean): boolean {
+  const args = [...process.execArgv, __filename, source, ...(fresh ? ["--fresh"] : [])];
+  const env = { MIMALLOC_PURGE_DELAY: "2000", ...process.env, [IS_CHILD]: "1" };
+  return spawnSync(process.execPath, args, { stdio: "inherit", env }).status === 0;
+}
+
 async function main(): Promise<void> {
   const { subjects, options } = readArguments({ fresh: false }, [...MODULES, ...SOURCES]);
+  if (process.env[IS_CHILD] !== undefined) {
+    if ((await mutate(subjects[0] as string, options.fresh, await prepareTests())) > 0) process.exitCode = 1;
+    return;
+  }
   const named = subjects.flatMap((name) => SOURCES.filter((source) => [source, moduleOf(source)].includes(name)));
-  const run = await prepareTests();
   for (const source of subjects.length === 0 ? SOURCES : named) {
-    if ((await mutate(source, options.fresh, run)) > 0) process.exitCode = 1;
+    const { mutants, results } = load(source, options.fresh);
+    const isComplete = triedOf(results) === mutants.length && results.survivors.length === 0;
+    if (!isComplete && !mutateInChild(source, options.fresh)) process.exitCode = 1;
   }
   console.table(Object.fromEntries(summary().map(({ module, ...counts }) => [module, counts])));
 }
