@@ -35,6 +35,11 @@ const adjust = ({ registry, delegation, ...rest }: DeploymentParameters): Deploy
   delegation: delegation && { ...delegation, epochSeconds: DAY },
 });
 
+function meanOf(uses: readonly StorageUse[]): StorageUse {
+  const mean = (kind: keyof StorageUse): number => uses.reduce((sum, use) => sum + use[kind], 0) / uses.length;
+  return { database: mean("database"), memory: mean("memory") };
+}
+
 function summarize(samples: readonly StorageUse[]) {
   const third = samples.length / 3;
   const peaks = (kind: keyof StorageUse) =>
@@ -74,7 +79,8 @@ async function soak(network: LocalNetwork, token: LinkedToken) {
       await node.rpc("evm_mine");
     }
     await Promise.all([...rounds.map((round) => round()), signersValidFor(network, ROUND_SECONDS)]);
-    relayer.push(await storageUse(network.relayers[0] as RelayerProcess));
+    // The relayers take turns in a random order, so their mean varies less between rounds than either of them.
+    relayer.push(meanOf(await Promise.all(network.relayers.map(storageUse))));
     sequencer.push(await storageUse(network.sequencer as RelayerProcess));
     console.log(`day ${day}: relayer ${JSON.stringify(relayer.at(-1))}, sequencer ${JSON.stringify(sequencer.at(-1))}`);
   }

@@ -86,7 +86,8 @@ describe("relayer status about its own validator", () => {
     const validator = await (await parts()).operators[0]!.getAddress();
     const evidence = { validator, offense: "false_rotation", statements: [], excerpt: undefined };
     await store.evidence.add({ ...evidence, isOwn: true, foundAt: 0 });
-    const line = async () => (await observe(deployment)).lines.find((each) => each.includes(`own validator ${validator}`));
+    const line = async () =>
+      (await observe(deployment)).lines.find((each) => each.includes(`own validator ${validator}`));
     expect(await line()).to.match(/^! /);
     await store.evidence.close(validator, "slashed", 0);
     expect(await line()).to.equal(undefined);
