@@ -15,6 +15,7 @@ import { importAdminTxByHash, findExecution, sendAndImport } from "./importAdmin
 import { argsOf, restrictedFunctions } from "./functions";
 import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
+import { scheduleOf } from "./scheduleOf";
 
 /** Parameters of a task that needs a role. */
 export interface RoleArgs extends SafeArgs {
@@ -111,7 +112,7 @@ export function requireExecutable(context: RoleContext, what: string, call: Call
 
 async function requireLater(session: Session, { manager, call, member, operation }: Wanted): Promise<void> {
   const address = await manager.getAddress();
-  if (member.delay === 0n || call.to === address || (await manager.getSchedule(operation)) !== 0n) return;
+  if (member.delay === 0n || call.to === address || (await scheduleOf(manager, operation)) !== 0n) return;
   await requireFuture(session, address, call, (await session.time()) + member.delay);
 }
 
@@ -137,7 +138,7 @@ async function understand(context: RoleContext, what: string, call: Call): Promi
 async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutcome | undefined> {
   const { session, args, deploymentFile } = context;
   const { manager, what, operation } = wanted;
-  if (args.again === true || args.cancel === true || (await manager.getSchedule(operation)) !== 0n) return undefined;
+  if (args.again === true || args.cancel === true || (await scheduleOf(manager, operation)) !== 0n) return undefined;
   const nonce = await manager.getNonce(operation);
   if (nonce === 0n) return undefined;
   const entered = importedExecution(deploymentFile, operation, nonce);
@@ -154,7 +155,7 @@ async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutco
 async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
   const { session } = context;
   const { manager, what, call, signer, member, operation } = wanted;
-  const readyAt = await manager.getSchedule(operation);
+  const readyAt = await scheduleOf(manager, operation);
   const now = await session.time();
   const step = await nextStep(manager, member, call, { readyAt, now });
   await requireLater(session, wanted);
@@ -170,7 +171,7 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
     step.call,
   );
   if (step.name !== "schedule") return { outcome: "executed", receipt };
-  const scheduled = await manager.getSchedule(operation);
+  const scheduled = await scheduleOf(manager, operation);
   const until = await expiresAt(scheduled);
   session.say(`  run this again ${between(scheduled, until)}, to execute it`);
   return { outcome: "scheduled", readyAt: scheduled, expiresAt: until };
@@ -229,7 +230,7 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
 
 async function scheduledBy(manager: Manager, call: Call, accounts: readonly string[]): Promise<string | undefined> {
   for (const account of accounts) {
-    if ((await manager.getSchedule(await manager.hashOperation(account, call.to, call.data))) !== 0n) return account;
+    if ((await scheduleOf(manager, await manager.hashOperation(account, call.to, call.data))) !== 0n) return account;
   }
   return undefined;
 }

@@ -12,6 +12,7 @@ import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 import { longestDelay } from "./longestDelay";
 import { loadSchedule, saveSchedule, type ScheduledCall } from "./scheduleFile";
+import { scheduleOf } from "./scheduleOf";
 
 /** A scheduled call that has not been executed, cancelled or expired. */
 export interface PendingCall {
@@ -57,7 +58,7 @@ export async function listPending(session: Session, deployment: DeployedContract
   const [seen, calls, pending] = [new Set<string>(), [] as ScheduledCall[], [] as PendingCall[]];
   const show = async (call: ScheduledCall): Promise<void> => {
     const operation = await manager.hashOperation(call.caller, call.target, call.data);
-    const readyAt = seen.has(operation) ? 0n : await manager.getSchedule(operation);
+    const readyAt = seen.has(operation) ? 0n : await scheduleOf(manager, operation);
     seen.add(operation);
     if (readyAt === 0n) return;
     calls.push(call);

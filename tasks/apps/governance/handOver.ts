@@ -12,6 +12,7 @@ import { withSafeParam, type SafeArgs } from "../../role/print";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { openGovernor, type Governed } from "./proposals";
+import { scheduleOf } from "../../role/scheduleOf";
 
 withSafeParam(
   task(
@@ -32,7 +33,7 @@ withSafeParam(
     for (const call of await handoverCalls(governed, handover, multisig)) {
       const operation = await manager.hashOperation(multisig, to, call.data);
       if (call.isDone) await enter(session, governed, operation);
-      else open.push({ ...call, readyAt: await manager.getSchedule(operation) });
+      else open.push({ ...call, readyAt: await scheduleOf(manager, operation) });
     }
     if (open.length === 0) session.say(`${handover}: the governor holds this role`);
     else await requireReady(governed);

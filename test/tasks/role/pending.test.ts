@@ -94,6 +94,14 @@ describe("role:pending", () => {
     expect(lines.filter((line) => line.startsWith("Marketplace"))).to.deep.equal(["Marketplace.setFee(bps 200)"]);
   });
 
+  it("lists all calls if one is scheduled so late that the access manager cannot compute its expiry", async () => {
+    const { accessManager, games } = fixture.deployment;
+    await schedule(100);
+    const { to, data } = await games!.marketplace.setFee.populateTransaction(200);
+    await accessManager.connect((await parts()).multisig).schedule(to, data, 2n ** 48n - 1n);
+    expect(await fees()).to.deep.equal([200, 100]);
+  });
+
   it("works with a damaged file of earlier results", async () => {
     await schedule(100);
     await writeFile(`${fixture.file}.scheduled`, "{");
