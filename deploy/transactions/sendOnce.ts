@@ -46,6 +46,8 @@ const MAX_PAUSE_POLLS = 64;
 const UNANSWERED_ATTEMPTS = 5;
 /** Number of polls for which a pending transaction with the same nonce is awaited. */
 const MAX_POLLS = 1_200;
+/** Number of blocks that are searched for it. A slow endpoint may never catch up with the chain, and so never be polled. */
+const MAX_BLOCKS = 2_400;
 
 /**
  * Sends a transaction, and repeats it with the same nonce and fees while the node's transaction pool rejects it for a
@@ -118,24 +120,25 @@ async function findMined(
   const sender = (await signer.getAddress()).toLowerCase();
   let [number, pollsSinceMined] = [start + 1, 0];
   // A few more polls follow once the nonce is mined, because a node behind a load balancer may lack the newest blocks.
-  for (let polls = 0; polls < MAX_POLLS && pollsSinceMined < ATTEMPTS;) {
-    const block = (await (provider as JsonRpcApiProvider).send("eth_getBlockByNumber", [toQuantity(number), true])) as {
-      readonly transactions: readonly BlockTransaction[];
-    } | null;
+  for (let polls = 0; polls < MAX_POLLS && pollsSinceMined < ATTEMPTS && number <= start + MAX_BLOCKS;) {
+    // A failed request counts as a poll. Throwing its error would hide that the transaction may have been sent.
+    const block = (await (provider as JsonRpcApiProvider)
+      .send("eth_getBlockByNumber", [toQuantity(number), true])
+      .catch(() => null)) as { readonly transactions: readonly BlockTransaction[] } | null;
     const found = block?.transactions.find(
       (each) => each.from.toLowerCase() === sender && Number(each.nonce) === nonce,
     );
     if (found !== undefined) {
       const isSameCall = found.to?.toLowerCase() === to.toLowerCase() && found.input === data.toLowerCase();
       if (!isSameCall || BigInt(found.value) !== value) return undefined;
-      const mined = await provider.getTransaction(found.hash);
+      const mined = await provider.getTransaction(found.hash).catch(() => null);
       if (mined !== null) return mined;
     } else if (block !== null) {
       number += 1;
       continue;
     }
     polls += 1;
-    if ((await provider.getTransactionCount(sender, "latest")) > nonce) pollsSinceMined += 1;
+    if ((await provider.getTransactionCount(sender, "latest").catch(() => 0)) > nonce) pollsSinceMined += 1;
     await delay(pollMs);
   }
   return undefined;

@@ -7,7 +7,7 @@ import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
 import { NoWalletResponseError } from "../signers/noResponse";
-import { lostEndpoint } from "../../deploy/rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
 
 export interface Call {
   readonly to: string;
@@ -46,9 +46,19 @@ export async function submit(session: Session, what: string, call: Call): Promis
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const receipt = await onceOnly(what, nonce, async () => {
-      const onRetry = (reason: string): void => session.say(`  not accepted yet (${reason}), so sending it again`);
+      let isRepeated = false;
+      const onRetry = (reason: string): void => {
+        isRepeated = true;
+        session.say(`  not accepted yet (${reason}), so sending it again`);
+      };
       const options = { signer, provider: session.provider, pollMs: session.live ? LIVE_POLL_MS : LOCAL_POLL_MS };
-      const sent = await sendOnce({ ...options, onRetry }, { ...requestOf(call), ...fees, gasLimit, nonce });
+      const transaction = { ...requestOf(call), ...fees, gasLimit, nonce };
+      const sent = await sendOnce({ ...options, onRetry }, transaction).catch((error: unknown) => {
+        if (error instanceof TransactionRejected && error.kind !== "insufficientFunds")
+          throw rejected(what, nonce, error);
+        // Whatever ended the last attempt, an earlier one may have reached the pool.
+        throw isRepeated ? uncertain(what, nonce, nodeErrorOf(error).message, error) : error;
+      });
       return sent.wait();
     });
     if (receipt === null) throw new TaskError("The transaction was not mined.");
@@ -89,22 +99,26 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
   try {
     return await send();
   } catch (error) {
-    if (error instanceof TransactionRejected && error.kind !== "insufficientFunds") throw rejected(what, nonce, error);
+    if (error instanceof TaskError) throw error;
     const reason = error instanceof NoWalletResponseError ? error.message : lostEndpoint(error);
-    if (reason === undefined) throw error;
-    throw new TaskError(
-      `The transaction may or may not have been sent (${reason}): ${what}. To retry safely, run this command again ` +
-        `with --nonce ${nonce}, because only one transaction with that nonce can be mined.`,
-      error,
-    );
+    throw reason === undefined ? error : uncertain(what, nonce, reason, error);
   }
+}
+
+function uncertain(what: string, nonce: number, reason: string, error: unknown): TaskError {
+  return new TaskError(
+    `The transaction may or may not have been sent (${reason}): ${what}. To retry safely, run this command again ` +
+      `with --nonce ${nonce}, because only one transaction with that nonce can be mined.`,
+    error,
+  );
 }
 
 function rejected(what: string, nonce: number, error: TransactionRejected): TaskError {
   const retry = `run this command again with --nonce ${nonce}, which ensures that it is mined only once.`;
   const advice =
     error.kind === "nonceUsed"
-      ? `Another transaction has the nonce ${nonce}. Check the account's transactions before you run this command again.`
+      ? `A transaction with the nonce ${nonce} is already pending or mined, and it may be this one. Check the ` +
+        "account's transactions before you run this command again."
       : error.kind === "underpriced"
         ? `Set GAS_PRICE to a higher price in gwei, and ${retry}`
         : `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;

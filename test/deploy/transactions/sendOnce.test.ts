@@ -7,6 +7,7 @@ import { TransactionRejected, sendOnce } from "../../../deploy/transactions/send
 import { sendAndWait } from "../../../deploy/transactions/transactions";
 import { openSession } from "../../../tasks/session";
 import { submit } from "../../../tasks/transactions/submit";
+import { intercepting } from "../../support/endpoints/intercepting";
 import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
 import { errorOf } from "../../support/expectError";
 
@@ -89,6 +90,27 @@ describe("Sending a transaction from a task or a deployment", () => {
       const transaction = { ...call, nonce: await wallet.getNonce() };
       await errorOf(sendOnce({ signer: wallet, provider, pollMs: 0 }, transaction), TransactionRejected);
       expect(broadcasts).to.equal(attempts);
+    }
+  });
+
+  it("ends the search for a known transaction if requests fail and new blocks never run out", async () => {
+    let requests = 0;
+    const endless = intercepting(ethers.provider, (method) => {
+      if (method !== "eth_getBlockByNumber") return undefined;
+      if (++requests === 1) throw new Error("limit exceeded");
+      return requests < 10_000 ? { transactions: [] } : null;
+    });
+    faults = [{ message: "already known" }];
+    const transaction = { ...call, nonce: await wallet.getNonce() };
+    await errorOf(sendOnce({ signer: wallet, provider: endless, pollMs: 0 }, transaction), TransactionRejected);
+    expect(requests).to.be.lessThan(10_000);
+  });
+
+  it("tells the user of a task to pass --nonce, whatever error follows an attempt with an unknown outcome", async () => {
+    const session = { ...(await openSession(hre, { quiet: true })), signer: () => Promise.resolve(wallet) };
+    for (const message of ["nein", "insufficient funds for gas * price + value"]) {
+      faults = [{ message: "request timed out" }, { message }];
+      expect((await errorOf(submit(session, "Pay", call), Error)).message).to.contain("--nonce");
     }
   });
 
