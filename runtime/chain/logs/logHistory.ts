@@ -4,7 +4,7 @@ import { describeError } from "../../errors";
 import type { ChainLog, LogFilter } from "../../ports";
 import { fields, quantity, toQuantity } from "../endpoints/quantity";
 import type { Ask } from "../endpoints/rpc";
-import { LogPager, type BlockRange } from "./logPager";
+import { LogPager, type BlockRange, type LogSource } from "./logPager";
 import { rejectionOf } from "./logRejection";
 import { isPruned } from "./prunedLogs";
 
@@ -29,6 +29,8 @@ const MAX_BLOCKS = 1_000_000;
 /** Number of attempts before a request counts as failed. The pause between attempts doubles each time. */
 const ATTEMPTS = 4;
 const RATE_LIMITED_ATTEMPTS = 9;
+/** Distances from the latest block at which the time is read. A node behind a load balancer may lack the newest blocks. */
+const LAGS = [0n, 16n, 256n];
 /** A filter that matches no log. An endpoint that rejects it serves no logs for the block, however few there are. */
 const NO_LOGS: LogFilter = { address: ZeroAddress, topics: [] };
 
@@ -48,7 +50,8 @@ export class LogHistory {
     private readonly pauseMs = 250,
     private readonly signal = new AbortController().signal,
   ) {
-    this.pager = new LogPager({ ask: (method, params) => ask(method, params), failed: () => undefined }, MAX_BLOCKS);
+    const source: LogSource = { ask: (method, params) => ask(method, params), failed: () => undefined };
+    this.pager = new LogPager(source, MAX_BLOCKS, pauseMs);
   }
 
   /** Returns the number of the latest block. */
@@ -80,8 +83,12 @@ export class LogHistory {
 
   /** Returns the first block of the chain's last `seconds` seconds, or an earlier one. It is never before `floor`. */
   async blockBefore(seconds: bigint, floor: bigint): Promise<bigint> {
-    const now = await this.timeOf(await this.head());
-    return now === undefined ? floor : (await this.blockAt(now - seconds, floor)).from;
+    const head = await this.head();
+    for (const lag of LAGS.filter((each) => each <= head)) {
+      const now = await this.timeOf(head - lag);
+      if (now !== undefined) return (await this.blockAt(now - seconds, floor)).from;
+    }
+    return floor;
   }
 
   /** Reads the logs that match `filter`. If the endpoint does not serve some blocks, the result has a `failure`. */

@@ -23,6 +23,8 @@ export class LogLimits {
   /** The limit that was doubled last. It is the likeliest cause of the next rejection. */
   widened: Dimension | undefined;
   private readonly max: RequestSize;
+  /** The largest size in each dimension that the endpoint has accepted. */
+  private readonly proven: Record<Dimension, number> = { blocks: 0, addresses: 0, topics: 0 };
   private successes = 0;
   private turn = 0;
 
@@ -30,7 +32,16 @@ export class LogLimits {
     this.current = this.max = { blocks: maxBlocks, addresses: MAX_VALUES, topics: MAX_VALUES };
   }
 
+  accepted(size: RequestSize): void {
+    for (const each of DIMENSIONS) this.proven[each] = Math.max(this.proven[each], size[each]);
+  }
+
+  hasAccepted(size: RequestSize): boolean {
+    return DIMENSIONS.every((each) => size[each] <= this.proven[each]);
+  }
+
   reduce(dimension: Dimension, limit: number): void {
+    this.proven[dimension] = Math.min(this.proven[dimension], limit);
     this.current = { ...this.current, [dimension]: limit };
     this.successes = 0;
     this.widened = undefined;

@@ -28,6 +28,13 @@ const MAX_REJECTED = 256;
 /** How often a page that is partly read waits for a rate limit, and for how long each time. */
 const MAX_WAITS = 60;
 const WAIT_MS = 500;
+/**
+ * How often a rejected request is repeated if the endpoint has accepted its size before. Otherwise an endpoint that
+ * fails at random would reduce every limit to one, and each page would take hundreds of requests.
+ */
+const MAX_REPEATS = 3;
+/** A lower bound for the size of a log in a response, without its data, in bytes. */
+const LOG_BYTES = 256;
 
 /** Returns true for the numbers of logs at which some endpoints cut off a response without reporting an error. */
 const mayBeTruncated = (count: number): boolean => count === 100 || count === 256 || (count > 0 && count % 1_000 === 0);
@@ -57,10 +64,14 @@ export class LogPager {
   /** True if the endpoint rejected even the smallest request of the last page. */
   private isRejecting = false;
 
-  /** @param maxBlocks Maximum number of blocks per request. */
+  /**
+   * @param maxBlocks Maximum number of blocks per request.
+   * @param pauseMs By how much the pause grows with each repetition of a rejected request. The first has no pause.
+   */
   constructor(
     private readonly source: LogSource,
     maxBlocks: number,
+    private readonly pauseMs = 250,
   ) {
     this.limits = new LogLimits(maxBlocks);
   }
@@ -122,14 +133,20 @@ export class LogPager {
   }
 
   private async complete(draft: Draft, signal: AbortSignal): Promise<void> {
-    let [responses, waits] = [0, 0];
+    let [responses, waits, repeats] = [0, 0, 0];
     for (let part = draft.parts[0]; part !== undefined; part = draft.parts[0]) {
-      const isOneBlock = draft.range.from === draft.range.to;
-      const used = draft.logs.reduce((sum, { data }) => sum + data.length, 0);
+      const size = sizeOf(part, Number(draft.range.to - draft.range.from) + 1);
+      const used = draft.logs.reduce((sum, { data }) => sum + LOG_BYTES + data.length, 0);
       try {
-        const logs = await this.request(part, draft.range, signal, (isOneBlock ? BLOCK_BYTES : PAGE_BYTES) - used);
-        responses += 1;
-        if (mayBeTruncated(logs.length) && this.shrink(draft, part, "results")) continue;
+        const logs = await this.request(
+          part,
+          draft.range,
+          signal,
+          (size.blocks === 1 ? BLOCK_BYTES : PAGE_BYTES) - used,
+        );
+        [responses, repeats] = [responses + 1, 0];
+        this.limits.accepted(size);
+        if (mayBeTruncated(logs.length) && this.shrink(draft, size, "results")) continue;
         draft.logs = draft.logs.concat(logs);
         draft.parts.shift();
       } catch (error) {
@@ -137,9 +154,11 @@ export class LogPager {
         // Starting over would hit the same rate limit every time, so a page that is partly read waits.
         if (kind === "rate limit" && responses > 0 && waits++ < MAX_WAITS) await delay(WAIT_MS, undefined, { signal });
         else if (kind === "rate limit" || kind === "failed") throw error;
+        else if (kind === "rejected" && repeats < MAX_REPEATS && this.limits.hasAccepted(size))
+          await delay(this.pauseMs * repeats++, undefined, { signal });
         // A node prunes its oldest blocks, so fewer blocks help only if the page ends at the newest one.
         else if (kind === "pruned" && draft.order === "oldest first") throw error;
-        else if (!this.shrink(draft, part, kind)) {
+        else if (!this.shrink(draft, size, kind)) {
           this.isRejecting = true;
           throw error;
         } else if (kind === "overload") {
@@ -151,9 +170,8 @@ export class LogPager {
     }
   }
 
-  /** Halves the request for `part` in one dimension. Returns false if it cannot get smaller. */
-  private shrink(draft: Draft, part: LogFilter, kind: LogRejection): boolean {
-    const size = sizeOf(part, Number(draft.range.to - draft.range.from) + 1);
+  /** Halves a request of this size in one dimension. Returns false if it cannot get smaller. */
+  private shrink(draft: Draft, size: RequestSize, kind: LogRejection): boolean {
     const { widened } = this.limits;
     const suspects = draft.reduced === undefined && widened !== undefined ? [widened, ...DIMENSIONS] : DIMENSIONS;
     const dimension = suspects.find((each) => size[each] > 1 && (each === "blocks" || kind === "rejected"));

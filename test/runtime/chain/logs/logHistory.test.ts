@@ -43,6 +43,26 @@ describe("LogHistory", () => {
         }
   });
 
+  for (const percent of [10, 25, 35]) {
+    it(`keeps its requests large if ${percent}% of them fail at random with an unknown error`, async () => {
+      const chain = new LimitedChain(30_000, 70, { blocks: 300 });
+      let [seed, requests] = [1, 0];
+      const ask: Ask = async (method, params) => {
+        if (++requests > 1_000) throw new Error("too many requests for 100 pages");
+        seed = (seed * 48_271) % 2_147_483_647;
+        if (method === "eth_getLogs" && seed % 100 < percent) throw new RpcError("chain", method, 7, "nein", undefined);
+        return chain.ask(method, params);
+      };
+      expect((await search(ask)).logs).to.deep.equal(chain.logs(1, chain.head));
+    });
+  }
+
+  it("keeps to a window if the node behind a load balancer lacks the latest block", async () => {
+    const chain = new LimitedChain(HEAD, 10);
+    const lagging: Ask = async (method, params) => (Number(params[0]) > HEAD - 3 ? null : chain.ask(method, params));
+    expect(Number(await new LogHistory(lagging, 0).blockBefore(500n, 7n))).to.be.within(2_400, 2_500);
+  });
+
   it("needs one request if the endpoint has no limits", async () => {
     const chain = new LimitedChain(1_000_000, 7_000);
     expect((await search(chain.ask)).logs).to.have.length(142);

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
-import { LogPager } from "../../../../runtime/chain/logs/logPager";
+import { LogPager, type LogSource } from "../../../../runtime/chain/logs/logPager";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
 import { listenForRpc, type Listening } from "../../../support/endpoints/loopback";
 import { FILTER, LimitedChain } from "./limitedChain";
@@ -41,6 +41,16 @@ describe("Reading logs from a provider with limits", () => {
       "errors[0].cause.code",
       "LOGS_INCOMPLETE",
     );
+  });
+
+  it("counts logs without data toward the size of a page that an endpoint has forced it to split", async () => {
+    const [chain, allowed] = [new LimitedChain(5_000, 7, { addresses: 10 }), [] as number[]];
+    const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => (
+      allowed.push(maxBytes),
+      chain.ask(method, params)
+    );
+    await new LogPager({ ask, failed: () => undefined }, 1).page(FILTER, { from: 7n, to: 7n }, "oldest first", signal);
+    expect(allowed[0]! - allowed.at(-1)!).to.be.greaterThan(200);
   });
 
   it("sends one request per page during an outage, and full requests right after it", async () => {
