@@ -1,6 +1,14 @@
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import { absentDatabase, database, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
-import type { RelayerConfig } from "../config/config";
+import {
+  absentDatabase,
+  database,
+  plainFiles,
+  rebuildable,
+  type DataItem,
+  type LocalData,
+} from "../../runtime/backup/dataItems";
+import type { RelayerConfig, RollupConfig } from "../config/config";
+import { snapshotFilesOf } from "../layer2/follower/snapshots/snapshotFiles";
 import { sequencerData } from "../layer2/sequencer/storage/logBackup";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
 
@@ -10,8 +18,23 @@ export function relayerData({ store, rollup }: RelayerConfig): readonly DataItem
     // The database is copied before the log, so that it holds no transaction for a batch that the log's copy lacks.
     ...database(store),
     ...(rollup?.sequencer === undefined ? [] : sequencerData(rollup.sequencer.directory)),
-    ...[rollup?.directory, rollup?.snapshots].flatMap((path) => (path === undefined ? [] : [rebuildable(path)])),
+    ...(rollup === undefined ? [] : [rebuildable(rollup.directory)]),
+    ...(rollup === undefined ? [] : newestSnapshot(rollup)),
   ];
+}
+
+/**
+ * The newest snapshot of layer 2. The state cannot always be rebuilt without it, because the database no longer has the
+ * L1 queue entries that a snapshot includes, and RPC providers delete old logs and blobs.
+ */
+function newestSnapshot(rollup: RollupConfig): readonly DataItem[] {
+  const files = snapshotFilesOf(rollup);
+  if (files === undefined) return [];
+  const copy: LocalData["copy"] = async function* (others) {
+    const [newest] = await files.paths();
+    if (newest !== undefined) yield* plainFiles(newest).copy?.(others) ?? [];
+  };
+  return [{ path: files.directory, copy }];
 }
 
 /** Plans the backup of the relayer that has this configuration file. Throws CONFIG_INVALID if the file is invalid. */

@@ -20,7 +20,7 @@ export class SnapshotFiles {
   private written: Batch | undefined;
 
   constructor(
-    private readonly directory: string,
+    readonly directory: string,
     /** The minimum interval between snapshots, in seconds, measured by batch timestamps. */
     private readonly everySeconds: bigint,
   ) {}

@@ -1,4 +1,4 @@
-import type { Anchor, Evidence, IndexedMessage } from "../../../../protocol/api/indexerApi";
+import type { Anchor, Evidence, IndexedMessage, SignedHeader } from "../../../../protocol/api/indexerApi";
 import { CHECKPOINT_INTERVAL } from "../../../../protocol/api/indexedMessage";
 import { MAX_BATCH } from "../../../../protocol/crosschain/message";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
@@ -10,6 +10,15 @@ import { signaturesOf } from "./signatures";
 
 /** Number of blocks after its announcement by which a new BSC validator set has started voting. */
 const HANDOVER_BLOCKS = 200;
+/**
+ * Maximum number of messages between a message and the lane header that is offered for it. Relayers prune old headers,
+ * so the first one that they still serve can be months later, and the leaves up to it would have no limit.
+ */
+export const MAX_HEADER_DISTANCE = 16 * CHECKPOINT_INTERVAL;
+
+/** Returns true if a signed header has a quorum, and is close enough to the message `seq` to be linked to it. */
+export const isUsableFor = (seq: number, { header, signatures, members }: SignedHeader): boolean =>
+  signatures.length >= quorumOf(members.length) && Number(header.toSeq) - seq <= MAX_HEADER_DISTANCE;
 
 /**
  * Returns the anchor from which a client verifies a chain's state. It consists of the last indexed block and, for a
@@ -32,7 +41,7 @@ export async function evidenceOf(indexer: Indexer, message: IndexedMessage, sign
   const { seq } = message;
   const lane = laneId(message.source, message.target);
   const found = await signaturesOf(indexer, message, signal);
-  const signed = found && found.signatures.length >= quorumOf(found.members.length) ? found : undefined;
+  const signed = found && isUsableFor(seq, found) ? found : undefined;
   // Read the anchor blocks first, so that the data read afterwards reaches at least as far.
   const source = await anchorOf(indexer, chainOf(indexer, message.source));
   const target = await anchorOf(indexer, chainOf(indexer, message.target));
