@@ -15,8 +15,6 @@ export interface Service {
   readonly server: (site: SiteConfig) => Listening | undefined;
   /** The route that responds with 200 while the service is working, and otherwise reports `reasons`. */
   readonly ready: "/ready" | "/health";
-  /** Command-line options for Node.js with which the supervisor starts the service. */
-  readonly nodeOptions?: readonly string[];
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
 }
 
@@ -89,8 +87,6 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "serve the web app and proxy its API requests",
     server: ({ web }) => web,
     ready: "/health",
-    // Under a flood of requests, V8 would enlarge the young generation to tens of megabytes, which this process does not need.
-    nodeOptions: ["--max-semi-space-size=4"],
     async start(site, log, signal) {
       const network = await describeNetwork(site, await siteFacts(site, signal), signal);
       return (await import("../web/startWeb")).startWeb({ ...site.web, network: () => network }, log);

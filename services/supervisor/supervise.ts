@@ -41,14 +41,10 @@ export async function ask(url: string): Promise<{ readonly ok: boolean; readonly
 export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<Started> {
   // Each service is a subcommand of the script that this process runs. Links are resolved now, so that a service that
   // restarts after an upgrade or a rebuild still runs the same version as the others.
-  const program = realpathSync(process.argv[1] as string);
-  const argsOf = (name: string, nodeOptions: readonly string[] = []): readonly string[] => [
-    ...[...nodeOptions, ...process.execArgv],
-    ...[program, name, "--config", site.path],
-  ];
+  const program = [...process.execArgv, realpathSync(process.argv[1] as string)];
   const children = servicesOf(site).map((service) => ({
     ...{ ...service, url: urlOf(service) },
-    process: new ServiceProcess(service.name, argsOf(service.name, service.nodeOptions), deps),
+    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], deps),
   }));
   const report = async (): Promise<SiteReport> => {
     const reports = children.map(async ({ name, url, ready, process }) => {
