@@ -12,7 +12,9 @@ const { signal } = new AbortController();
 
 describe("The monitor of remote signers", () => {
   let [signer, key, monitor] = [] as unknown as [RemoteSigner, RemoteKey, SignerMonitor];
-  let [metrics, clock, lines] = [] as unknown as [SignerMetrics, HandClock, string[]];
+  let metrics: SignerMetrics;
+  let clock: HandClock;
+  let lines: string[];
 
   beforeEach(async () => {
     [signer, metrics, clock, lines] = [await startRemoteSigner(WALLET), new SignerMetrics(), new HandClock(), []];
