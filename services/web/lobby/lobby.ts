@@ -11,6 +11,7 @@ import type { Clock } from "../../../runtime/ports";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableSettings";
+import { RatingLadder } from "./ratingLadder";
 
 /**
  * Maximum rating difference between matched players. It starts at `first` and grows by `perSecond` for each second of
@@ -150,18 +151,14 @@ export class Lobby {
   }
 
   private pair(pool: Set<Entry>, now: number): void {
+    const ladder = new RatingLadder(pool);
     for (const first of pool) {
+      if (!ladder.has(first)) continue;
       const { seats, room, players } = first.ticket;
-      pool.delete(first);
       const range =
         (room ?? players) === undefined ? RANGE.first + (RANGE.perSecond * (now - first.since)) / 1_000 : Infinity;
-      const gap = ({ rating }: Entry): number => Math.abs(rating - first.rating);
-      const others = [...pool]
-        .filter((each) => gap(each) <= range)
-        .sort((a, b) => gap(a) - gap(b))
-        .slice(0, seats - 1);
+      const others = ladder.takeWithNearest(first, seats - 1, range);
       if (others.length < seats - 1) continue;
-      for (const other of others) pool.delete(other);
       const all = [first, ...others];
       const opener = all.find(({ owner }) => owner === players?.[0]) ?? (all[this.ports.draw(seats)] as Entry);
       const guests = all.filter((each) => each !== opener);
