@@ -20,6 +20,9 @@ export class Changes {
     messages: [],
     deliveries: [],
     leaves: [],
+    pages: [],
+    terms: [],
+    replays: [],
   };
   private readonly updates = new Map<keyof Entities, [string, Update<unknown>][]>();
   private readonly statements: [string, (string | number)[]][] = [];
@@ -29,12 +32,11 @@ export class Changes {
     this.statements.push([text, parameters]);
   }
 
-  /** Adds an event, and indexes it under each of `subjects`. */
+  /** Adds an event of a layer 1 chain, and indexes it under each of `subjects`. */
   add(event: IndexedEvent, subjects: readonly string[]): void {
     const { key, chainId, name, transaction } = event;
-    const body = JSON.stringify(event);
-    this.rows.events.push([key, chainId, name, transaction, body.length > MAX_CHARACTERS ? shortened(event) : body]);
-    for (const subject of new Set(subjects)) if (subject !== NOBODY) this.rows.subjects.push([subject, name, key]);
+    this.rows.events.push([key, chainId, name, transaction, eventJson(event)]);
+    for (const subject of subjectsToIndex(subjects)) this.rows.subjects.push([subject, name, key]);
   }
 
   /**
@@ -75,7 +77,14 @@ export class Changes {
   }
 }
 
-function shortened(event: IndexedEvent): string {
+/** Removes duplicates and the zero address from an event's subjects. */
+export const subjectsToIndex = (subjects: readonly string[]): string[] =>
+  [...new Set(subjects)].filter((subject) => subject !== NOBODY);
+
+/** Returns an event as JSON, with a placeholder for each argument that is too long to store. */
+export function eventJson(event: IndexedEvent): string {
+  const whole = JSON.stringify(event);
+  if (whole.length <= MAX_CHARACTERS) return whole;
   const args = Object.entries(event.args).map(([name, value]) => {
     const { length } = JSON.stringify(value ?? null);
     return [name, length > MAX_CHARACTERS ? `(${length} characters left out)` : value];

@@ -9,7 +9,6 @@ import type {
   IndexedQuest,
   Place,
   Rating,
-  ReplayData,
   Validators,
 } from "../../protocol/api/indexerApi";
 import type { BridgedItems, SentItem } from "../../protocol/apps/items/itemBridgeApi";
@@ -149,8 +148,6 @@ export interface Entities {
   execution: Execution;
   /** Number of a batch that was proven invalid, keyed by the key of the `FraudProven` event. */
   fraud: number;
-  /** The data needed to re-execute a batch, keyed by posting time and batch hash. */
-  replay: ReplayData;
   /** The layer 1 transaction that paid out a leaf, keyed by leaf index. */
   claim: Place;
   /** The result of a game, keyed by table name. */

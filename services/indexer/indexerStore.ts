@@ -57,21 +57,42 @@ const TABLES = `
   create index indexer_proposals_key on indexer_proposals (key);
   create index indexer_proposals_expiry on indexer_proposals (expires_at)`;
 
+/** The tables of layer 2's history, which `layer2/history.ts` describes. */
+const HISTORY_TABLES = `
+  create table indexer_pages (id bigint primary key, key text, body blob);
+  create index indexer_pages_key on indexer_pages (key);
+  create table indexer_terms (term bigint, page bigint, primary key (term, page)) without rowid;
+  create table indexer_replays (id text primary key, body blob)`;
+
 /** Returns the indexer's schema. A change to the tables, or to the JSON that they hold, needs a new migration. */
 export function indexerSchema(kind: SqlEngine["kind"]): StoreSchema {
+  const isPostgres = kind === "postgres";
   // Range queries on IDs need byte order, regardless of the server's locale.
-  const tables =
-    kind === "postgres" ? TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "") : TABLES;
+  const forPostgres = (text: string): string =>
+    text.replaceAll(" text", ' text collate "C"').replaceAll(" blob", " bytea").replace(" without rowid", "");
+  const create = (tables: string): string[] =>
+    (isPostgres ? forPostgres(tables) : tables)
+      .replace(/create (table|index|unique index)/g, "$& if not exists")
+      .split(";");
   // The first migration also adopts tables from before there were migrations, whose identity starts with a number.
   const statements = [
-    ...tables.replace(/create (table|index|unique index)/g, "$& if not exists").split(";"),
+    ...create(TABLES),
     "create table if not exists indexer_identity (body text)",
     "update indexer_identity set body = substr(body, 3) where body like '9 %'",
+  ];
+  const bodyBytes = isPostgres ? "convert_to(body, 'UTF8')" : "cast(body as blob)";
+  const history = [
+    ...create(HISTORY_TABLES),
+    `insert into indexer_replays select id, ${bodyBytes} from indexer_entities where kind = 'replay'`,
+    "delete from indexer_entities where kind = 'replay'",
   ];
   return {
     title: "The indexer's database",
     versionTable: "indexer_schema_version",
-    migrations: [{ name: "1.0", statements }],
+    migrations: [
+      { name: "1.0", statements },
+      { name: "compact layer 2 history", statements: history },
+    ],
   };
 }
 
@@ -82,6 +103,9 @@ export interface Rows {
   messages: [key: string, lane: string, seq: number, leaf: string, accBefore: string, body: string, payload: string];
   deliveries: [lane: string, leg: "message" | "result", lastSeq: number, accBefore: string, body: string];
   leaves: [leaf: number, owner: string, body: string];
+  pages: [id: number, firstKey: string, body: Buffer];
+  terms: [term: bigint, page: number];
+  replays: [id: string, body: Buffer];
 }
 
 const REPLACES: Partial<Record<keyof Rows, string>> = {
@@ -89,7 +113,7 @@ const REPLACES: Partial<Record<keyof Rows, string>> = {
   leaves: "on conflict (leaf) do update set owner = excluded.owner, body = excluded.body",
 };
 
-type Parameter = string | number;
+type Parameter = string | number | bigint | Buffer;
 
 export function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
@@ -160,7 +184,7 @@ export class IndexerStore {
     }
   }
 
-  async entity<Kind extends keyof Entities>(kind: Kind, id: Parameter): Promise<Entities[Kind] | undefined> {
+  async entity<Kind extends keyof Entities>(kind: Kind, id: string | number): Promise<Entities[Kind] | undefined> {
     return (await this.entities(kind, [`${id}`])).get(`${id}`);
   }
 
@@ -210,8 +234,11 @@ export class IndexerStore {
     }
   }
 
-  /** Deletes up to `max` of the oldest layer 2 events whose keys are below `before`. */
-  async deleteLayer2Events(before: string, max: number): Promise<void> {
+  /**
+   * Deletes up to `max` of the oldest layer 2 events whose keys are below `before`, among those that were stored as
+   * single rows before the history had pages.
+   */
+  async deleteUnpagedLayer2Events(before: string, max: number): Promise<void> {
     const expired = `from indexer_events where chain = ${LAYER2} and key < ?`;
     const [retained] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${max}`, [
       before,

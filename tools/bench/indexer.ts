@@ -19,13 +19,14 @@ import {
   timeOf,
   transactionOf,
 } from "./indexer/generatedChains";
+import { bytesPerTransfer } from "./indexer/transferBytes";
 import { readArguments } from "../arguments";
 import { percentile } from "../../devnet/traffic/observer";
 import { record } from "./record";
 
 /**
  * Benchmarks the indexer. It reads one million messages from two generated chains over JSON-RPC into SQLite, and then
- * serves HTTP requests for random messages. The results are saved only if `--messages` has its default value.
+ * serves HTTP requests for random messages. It also measures the storage of a layer 2 transfer. The results are saved only if `--messages` has its default value.
  */
 const RECORDED = { messages: 1_000_000 };
 const MESSAGES = readArguments(RECORDED).options.messages;
@@ -92,7 +93,7 @@ async function main(): Promise<void> {
   endWithParent(indexer);
   try {
     const [url] = (await once(indexer, "message")) as [string];
-    const results = await measure(url, began, folder);
+    const results = { ...(await measure(url, began, folder)), bytesPerTransfer: await bytesPerTransfer(folder) };
     console.log(results);
     if (MESSAGES === RECORDED.messages) record("indexer", results);
     if (results.eventsPerSecond < MIN_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MAX_P95_MS) {

@@ -8,7 +8,8 @@ import type { Log } from "../../../runtime/log/log";
 import { repeat } from "../../../runtime/async/loop";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import { LAYER2 } from "../entities";
-import { newestEvent } from "./queries/events";
+import type { StoredEvent } from "../layer2/history";
+import { eventsAfter, newestEvent } from "./queries/events";
 import type { Indexer } from "../route";
 
 const MAX_STREAMS = { total: 500, perAddress: 64, perClient: 4 } as const;
@@ -92,9 +93,8 @@ async function send(
   listeners: Set<Listener>,
   allowance: Allowance,
 ): Promise<boolean> {
-  const text = `select key, body from indexer_events where chain = ? and key > ? order by key limit ${EVENTS_AT_ONCE}`;
   // Listeners that are up to date share one query.
-  const last = new Map<number, { readonly after: string; readonly rows: readonly Record<"key" | "body", string>[] }>();
+  const last = new Map<number, { readonly after: string; readonly rows: readonly StoredEvent[] }>();
   const slices = new TimeSlices();
   let isBehind = false;
   for (const listener of listeners) {
@@ -108,7 +108,8 @@ async function send(
     };
     for (const [at, chain] of chains.entries()) {
       const after = keys[at] as string;
-      if (last.get(chain)?.after !== after) last.set(chain, { after, rows: await store.query(text, [chain, after]) });
+      if (last.get(chain)?.after !== after)
+        last.set(chain, { after, rows: await eventsAfter(store, chain, after, EVENTS_AT_ONCE) });
       const rows = last.get(chain)?.rows ?? [];
       isBehind ||= rows.length === EVENTS_AT_ONCE;
       for (const { key, body } of rows) {

@@ -1,12 +1,12 @@
 import { concat, hexlify, keccak256, toBeHex } from "ethers";
 import { bytesToHex } from "../../../protocol/hex";
-import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexerApi";
+import type { IndexedLeaf } from "../../../protocol/api/indexerApi";
 import { DATA_MODE } from "../../../protocol/layer2/batch";
 import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
-import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { encodeTransaction, type TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import { RelayerError } from "../../../runtime/errors";
 import type { Clock } from "../../../runtime/ports";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
@@ -19,6 +19,7 @@ import { Changes } from "../changes";
 import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../entities";
 import type { IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
+import { HistoryWriter, deleteHistory, encodeReplay } from "./history";
 import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
 import { recordResults, type Ending } from "./results";
 
@@ -30,9 +31,16 @@ const MORE_DELETED = 10_000;
  */
 const MAX_SITTERS = 32;
 
+/** The parts of `RollupReaders` that re-executing a batch needs. */
+interface Readers extends Pick<RollupReaders, "crypto"> {
+  readonly view: Pick<RollupReaders["view"], "address">;
+  readonly rules: Pick<RollupReaders["rules"], "ofFollower">;
+  domain(signal: AbortSignal): Promise<{ readonly digests: TransactionDigests }>;
+}
+
 interface RecorderDeps {
   readonly store: IndexerStore;
-  readonly readers: RollupReaders;
+  readonly readers: Readers;
   readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
   readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days">;
@@ -47,7 +55,7 @@ interface RecorderDeps {
 export async function recordBatch(
   deps: RecorderDeps,
   ready: ReadyBatch,
-  { ledger, at }: Replica,
+  { ledger, at }: Pick<Replica, "ledger" | "at">,
   signal: AbortSignal,
 ): Promise<void> {
   const { store, readers, clock, config } = deps;
@@ -61,7 +69,8 @@ export async function recordBatch(
   const witness = ledger.witness();
   ledger.discard();
   const invalidSegment = replay.firstInvalidSegment(readers.crypto, witness);
-  const changes = invalidSegment === undefined ? executed : new Changes();
+  const { changes, transactions } =
+    invalidSegment === undefined ? executed : { changes: new Changes(), transactions: 0 };
   const time = Number(batch.postedAt);
   if (invalidSegment === undefined) {
     changes.set("cursor", LAYER2, { block: Number(batch.number), time, at: Math.floor(clock.now() / 1_000) });
@@ -73,11 +82,11 @@ export async function recordBatch(
       root: bytesToHex(batch.state.root),
       inBlobs: batch.mode === DATA_MODE.Blobs,
     },
-    ...{ segments: batch.segments, transactions: changes.rows.events.length, invalidSegment },
+    ...{ segments: batch.segments, transactions, invalidSegment },
   });
   const posted = await postedData(deps, ready);
   const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
-  changes.set("replay", replayId(time, hash), data as ReplayData);
+  changes.rows.replays.push([replayId(time, hash), await encodeReplay(data)]);
   await store.write(async (inner) => {
     if ((await inner.entity("execution", hash)) !== undefined) return;
     if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
@@ -91,11 +100,9 @@ export async function recordBatch(
     await changes.write(inner);
     if (invalidSegment === undefined) await recordResults(inner, endings);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
-    await inner.query("delete from indexer_entities where kind = 'replay' and id < ?", [
-      replayId(daysAgo(config.replayDays), ""),
-    ]);
+    await inner.query("delete from indexer_replays where id < ?", [replayId(daysAgo(config.replayDays), "")]);
     const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);
-    await inner.deleteLayer2Events(oldest, changes.rows.events.length + MORE_DELETED);
+    await deleteHistory(inner, oldest, transactions + MORE_DELETED);
   });
 }
 
@@ -117,12 +124,12 @@ async function postedData({ blobProver }: RecorderDeps, { posted: { segments, bl
 }
 
 async function execute(
-  readers: RollupReaders,
+  readers: Readers,
   replay: BatchReplay,
   { posted, inputs }: ReadyBatch,
   endings: Ending[],
   signal: AbortSignal,
-): Promise<Changes> {
+): Promise<{ readonly changes: Changes; readonly transactions: number }> {
   const { batch, hash } = posted;
   const { crypto, view } = readers;
   const { digests } = await readers.domain(signal);
@@ -137,11 +144,12 @@ async function execute(
   const entries = inputs.entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry);
   const changes = new Changes();
   const [block, time] = [Number(batch.number), Number(batch.postedAt)];
+  const history = new HistoryWriter(changes, block);
   /** Payout shares, in basis points, from the latest result of a game's rules. */
   let shares: readonly bigint[] = [];
   const observe = (step: ExecutedStep): void => {
     const { name, args, subjects } = describeStep(replay, step);
-    const position = changes.rows.events.length;
+    const position = history.count;
     // A signed transaction uses its receipt's hash. An L1 queue entry has none, so its position identifies it.
     const parts =
       "signed" in step
@@ -154,7 +162,7 @@ async function execute(
       time,
       transaction: keccak256(concat(parts)),
     };
-    changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+    history.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
     if (args.sitter !== undefined)
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
@@ -173,6 +181,7 @@ async function execute(
     await slices.next();
     signal.throwIfAborted();
   }
+  history.finish();
   for (const index of replay.written) {
     const leaf = replay.peek(index);
     const owner = ownerOf(replay, leaf);
@@ -180,5 +189,5 @@ async function execute(
     const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, ...content };
     changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
   }
-  return changes;
+  return { changes, transactions: history.count };
 }

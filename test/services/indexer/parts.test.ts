@@ -56,7 +56,7 @@ describe("The index's files", () => {
 });
 
 describe("The index's store", () => {
-  it("deletes layer 2's oldest events with their subjects, a bounded number at a time", async () => {
+  it("deletes layer 2's oldest unpaged events with their subjects, a bounded number at a time", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const keys = [eventKey(1, 0, 1, 0), ...[1, 2, 3, 4].map((time) => eventKey(time, LAYER2_POSITION, time, 0))];
     await store.insert(
@@ -68,7 +68,7 @@ describe("The index's store", () => {
       keys.map((key) => ["leaf:1", "", key]),
     );
     for (const firstRetained of [3, 4]) {
-      await store.deleteLayer2Events(eventKey(4, 0, 0, 0), 2);
+      await store.deleteUnpagedLayer2Events(eventKey(4, 0, 0, 0), 2);
       for (const table of ["indexer_events", "indexer_subjects"]) {
         const rows = await store.query<{ key: string }>(`select key from ${table} order by key`);
         expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstRetained)]);

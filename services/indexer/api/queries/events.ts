@@ -1,13 +1,12 @@
 import type { KnownEventName } from "../../../../protocol/abi/all";
 import { type NamedEvent, isEvent } from "../../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
+import { LAYER2 } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
+import { historyAfter, historyBefore, type HistoryFilter, type StoredEvent } from "../../layer2/history";
 import { paged, type Paging } from "../../route";
 
-export interface EventFilter {
-  readonly subject?: string | undefined;
-  readonly name?: string | undefined;
-  readonly hash?: string | undefined;
+export interface EventFilter extends HistoryFilter {
   readonly chain?: number | undefined;
 }
 
@@ -21,10 +20,29 @@ export async function eventsOf(
   const where = `where ${[...columns.map((column) => `${column} = ?`), "key < ?"].join(" and ")} order by key desc limit ${limit + 1}`;
   const text =
     filter.subject === undefined
-      ? `select body from indexer_events ${where}`
-      : `select body from indexer_events where key in (select key from indexer_subjects ${where}) order by key desc`;
-  const found = await store.bodies<IndexedEvent>(text, [...columns.map((column) => filter[column] ?? ""), before]);
-  return paged(found, limit, ({ key }) => key);
+      ? `select key, body from indexer_events ${where}`
+      : `select key, body from indexer_events where key in (select key from indexer_subjects ${where})`;
+  const rows = await store.query<StoredEvent>(text, [...columns.map((column) => filter[column] ?? ""), before]);
+  if ((filter.chain ?? LAYER2) === LAYER2) rows.push(...(await historyBefore(store, filter, before, limit + 1)));
+  const newest = rows.sort((one, other) => (one.key < other.key ? 1 : -1)).slice(0, limit + 1);
+  return paged(
+    newest.map(({ body }) => JSON.parse(body) as IndexedEvent),
+    limit,
+    ({ key }) => key,
+  );
+}
+
+/** Returns up to `limit` events of one chain whose keys are above `after`, oldest first. */
+export async function eventsAfter(
+  store: IndexerStore,
+  chain: number,
+  after: string,
+  limit: number,
+): Promise<readonly StoredEvent[]> {
+  const text = `select key, body from indexer_events where chain = ? and key > ? order by key limit ${limit}`;
+  const rows = await store.query<StoredEvent>(text, [chain, after]);
+  // Any layer 2 events among these rows are older than the first page.
+  return chain === LAYER2 ? [...rows, ...(await historyAfter(store, after, limit - rows.length))] : rows;
 }
 
 /** Like {@link eventsOf}, for the events of one name. */

@@ -17,15 +17,18 @@ const KINDS: Readonly<Record<string, Match["kind"]>> = {
 };
 
 /**
- * Finds addresses that start with a prefix and appear in events. It runs one query per address, so that the remaining
- * rows of the previous address are skipped.
+ * Finds addresses that start with a prefix and appear in a chain's events or own something on layer 2. It runs one
+ * query per address, so that the remaining rows of the previous address are skipped.
  */
 async function addressesFrom({ store }: Indexer, start: string): Promise<Match[]> {
   const found: Match[] = [];
-  const text = "select subject from indexer_subjects where subject > ? order by subject limit 1";
+  const text = `select min(subject) as subject from (
+    select min(subject) as subject from indexer_subjects where subject > ?
+    union all select min(owner) from indexer_leaves where owner > ?) as following`;
   while (found.length < MAX_ADDRESSES) {
-    const [row] = await store.query<{ readonly subject: string }>(text, [found.at(-1)?.id ?? start]);
-    if (!row?.subject.startsWith(start)) break;
+    const after = found.at(-1)?.id ?? start;
+    const [row] = await store.query<{ readonly subject: string | null }>(text, [after, after]);
+    if (!row?.subject?.startsWith(start)) break;
     found.push({ kind: "addresses", id: row.subject, label: `Address ${row.subject}` });
   }
   return found;

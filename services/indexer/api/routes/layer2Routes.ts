@@ -1,5 +1,6 @@
 import * as api from "../../../../protocol/api/indexerApi";
 import { replayId } from "../../entities";
+import { findReplay } from "../../layer2/history";
 import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
 import { eventsNamed } from "../queries/events";
 import { anchorOf } from "../queries/evidence";
@@ -47,7 +48,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     async handler(indexer, { id }) {
       const { posted, hash } = await batchOf(indexer, id);
       const data = known(
-        await indexer.store.entity("replay", replayId(posted.time, hash)),
+        await findReplay(indexer.store, replayId(posted.time, hash)),
         `replay data for this batch. Replay data is kept for ${indexer.config.replayDays} days`,
       );
       const home = known(indexer.home, "rollup");
