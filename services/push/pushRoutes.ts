@@ -1,0 +1,95 @@
+import { ECDH } from "node:crypto";
+import { hashMessage } from "ethers";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import * as z from "zod";
+import { PUSH_PATH, subscriptionMessage, type PushInfo } from "../../protocol/api/push";
+import { clientOf, type Client } from "../../runtime/http/client";
+import { ClientRateLimit } from "../../runtime/http/clientLimits";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
+import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { isPushEndpoint } from "./pushEndpoint";
+import type { PushStore } from "./pushStore";
+import type { TurnWatcher } from "./turnWatcher";
+
+const SIGNATURES = nodeSignatures();
+/** Time for which the signature of a subscription request is valid. */
+const SIGNATURE_SECONDS = 300;
+const RATE = { perSecond: 0.2, burst: 20, clientsPerAddress: 30 } as const;
+const BODY = { bodyLimit: 4_096 };
+
+function isPublicKey(text: string): boolean {
+  try {
+    return ECDH.convertKey(text, "prime256v1", "base64url", "base64url", "uncompressed") === text;
+  } catch {
+    return false;
+  }
+}
+
+const leaf = z
+  .int()
+  .min(1)
+  .max(2 ** 32 - 1);
+const endpoint = z.string().refine(isPushEndpoint, "expected the push service of Chrome, Firefox, Safari or Edge");
+const subscriptionRequest = z.object({
+  subscription: z.object({
+    endpoint,
+    keys: z.object({
+      p256dh: z.string().refine(isPublicKey, "expected an uncompressed P-256 public key in base64url"),
+      auth: z.string().regex(/^[\w-]{22}$/, "expected 16 bytes in base64url"),
+    }),
+  }),
+  account: leaf,
+  expiresAt: z.int(),
+  signature: z.string().regex(/^0x[0-9a-f]{128}$/, "expected 64 bytes in hex"),
+});
+
+interface RouteDeps {
+  readonly store: PushStore;
+  readonly turns: Pick<TurnWatcher, "watch">;
+  readonly clock: Pick<Clock, "now" | "monotonic">;
+  /** Returns a sequencer client whose requests count against the limits of `client`. */
+  apiFor(client: Client): Pick<SequencerApi, "account" | "session">;
+}
+
+/** Adds the routes under `PUSH_PATH`. They are specified in `docs/specification/services/push.md`. */
+export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFor }: RouteDeps): void {
+  const rate = new ClientRateLimit(RATE, clock);
+  const now = (): number => Math.floor(clock.now() / 1_000);
+  function admit(request: FastifyRequest): Client {
+    const client = clientOf(request);
+    if (rate.allows(client)) return client;
+    throw new HttpError(429, "RATE_LIMITED", "Too many requests. Try again in a minute.");
+  }
+  const { publicKey } = store.keys;
+
+  app.get(PUSH_PATH, async (): Promise<PushInfo> => ({ publicKey, expiresAt: now() + SIGNATURE_SECONDS }));
+
+  app.post(`${PUSH_PATH}/subscribe`, BODY, async (request) => {
+    const [client, given] = [admit(request), parseRequest(subscriptionRequest, request.body)];
+    // The upper bound allows for clocks that differ between the machines of a site.
+    if (given.expiresAt <= now() || given.expiresAt > now() + 2 * SIGNATURE_SECONDS)
+      throw new HttpError(400, "EXPIRED", `Sign the request again, with the expiresAt from GET ${PUSH_PATH}.`);
+    const signer = SIGNATURES.recover(hashMessage(subscriptionMessage(publicKey, given)), given.signature);
+    const holder = await apiFor(client).account(given.account);
+    // A key that is limited to one game belongs to that game, which must not follow the player's other tables.
+    if (!holder?.keys.some(({ address, expiry, gameId }) => address === signer && expiry > now() && gameId === 0n))
+      throw new HttpError(400, "FORGED", "The signer is not one of this account's session keys for all games.");
+    await store.subscribe(holder.owner, given.subscription, now());
+    return {};
+  });
+
+  // Only the browser and the site know an endpoint, so knowing it is the authorization.
+  app.post(`${PUSH_PATH}/unsubscribe`, BODY, async (request) => {
+    admit(request);
+    await store.unsubscribe(parseRequest(z.object({ endpoint }), request.body).endpoint);
+    return {};
+  });
+
+  app.post(`${PUSH_PATH}/tables`, async (request) => {
+    const [client, { index }] = [admit(request), parseRequest(z.object({ index: leaf }), request.body)];
+    await turns.watch(await apiFor(client).session(index));
+    return {};
+  });
+}

@@ -1,0 +1,78 @@
+import { hash } from "node:crypto";
+import { generateRequestDetails } from "web-push";
+import type { PushMessage, PushTarget } from "../../protocol/api/push";
+import { within } from "../../runtime/async/abort";
+import { describeError } from "../../runtime/errors";
+import { publicRequest } from "../../runtime/http/httpRequest";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { isPushEndpoint } from "./pushEndpoint";
+import type { PushStore } from "./pushStore";
+
+const TIMEOUT_MS = 10_000;
+/** Statuses with which a push service reports that a subscription has ended (RFC 8030, section 7.3). */
+const GONE = [404, 410];
+/** Time for which a sent notification is remembered. It exceeds the life of a turn and of an invitation. */
+const REMEMBER_SECONDS = 2 * 86_400;
+/** Maximum length of a topic (RFC 8030, section 5.4). */
+const TOPIC_LENGTH = 32;
+
+export interface Notification {
+  /** Identifies the occasion. Each occasion is sent at most once, however many processes report it. */
+  readonly occasion: string;
+  readonly owner: string;
+  readonly message: PushMessage;
+  /** Time for which a push service should keep the message while the device is offline. */
+  readonly seconds: number;
+}
+
+export interface SenderDeps {
+  readonly store: PushStore;
+  /** The site's origin, which push services use to contact its operator. */
+  readonly subject: string;
+  readonly clock: Pick<Clock, "now">;
+  readonly log: Log;
+  readonly request?: typeof publicRequest | undefined;
+}
+
+/**
+ * Encrypts a message (RFC 8291) and sends it to each of an owner's devices. Delivery is not guaranteed. A failure is
+ * logged and not retried, because nothing in a game depends on a notification.
+ */
+export async function sendNotification(deps: SenderDeps, notification: Notification, signal: AbortSignal): Promise<void> {
+  const { store, clock, log } = deps;
+  const targets = await store.subscriptionsOf([notification.owner]);
+  const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;
+  if (targets.length === 0 || !(await store.claim(notification.occasion, forgetAt))) return;
+  const sending = targets.map(async (target) => {
+    // An endpoint is a secret, so only its host is logged.
+    const host = URL.parse(target.endpoint)?.host;
+    try {
+      const status = isPushEndpoint(target.endpoint) ? await post(deps, target, notification, signal) : undefined;
+      if (status === undefined || GONE.includes(status)) await store.unsubscribe(target.endpoint);
+      else if (status >= 300) log.warn({ host, status }, "a push service rejected a notification");
+    } catch (error) {
+      log.warn({ host, reason: describeError(error) }, "failed to send a notification");
+    }
+  });
+  await Promise.all(sending);
+}
+
+async function post(
+  { store, subject, request = publicRequest }: SenderDeps,
+  target: PushTarget,
+  { message, seconds }: Notification,
+  signal: AbortSignal,
+): Promise<number> {
+  const payload = JSON.stringify(message);
+  // A later message with the same topic replaces one that is still waiting for the device. The topic is not encrypted.
+  const topic = hash("sha256", target.keys.auth + payload, "base64url").slice(0, TOPIC_LENGTH);
+  const options = { TTL: seconds, urgency: "high", topic, vapidDetails: { subject, ...store.keys } } as const;
+  // The library's own sender is not used, because it connects to any address and buffers responses of any size.
+  const upload = generateRequestDetails(target, payload, options);
+  return within(TIMEOUT_MS, signal, async (timed) => {
+    const { status, body } = await request(new URL(target.endpoint), timed, upload);
+    body.destroy();
+    return status;
+  });
+}

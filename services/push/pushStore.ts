@@ -1,0 +1,138 @@
+import { sql, type Kysely } from "kysely";
+import type { PushTarget } from "../../protocol/api/push";
+import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
+import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+
+export const PUSH_LIMITS = {
+  perOwner: 5,
+  /** Number of subscriptions of all owners together. */
+  total: 200_000,
+  /** Lifetime of a subscription that is not renewed. The web app renews it at the start of each game. */
+  subscriptionSeconds: 90 * 86_400,
+} as const;
+
+/** All times are Unix seconds. */
+export interface PushTables {
+  push_keys: { id: bigint; public_key: string; private_key: string };
+  push_subscriptions: { endpoint: string; owner: string; p256dh: string; auth: string; expires_at: bigint };
+  /** The tables at which a subscriber sits, by leaf index. */
+  push_tables: { leaf: bigint; has_wager: bigint; expires_at: bigint };
+  /** The notifications that some process has sent. */
+  push_sent: { id: string; expires_at: bigint };
+}
+
+export const PUSH_SCHEMA: StoreSchema = {
+  title: "The push service's database",
+  versionTable: "push_schema_version",
+  migrations: [
+    {
+      name: "1.0",
+      statements: [
+        "create table if not exists push_keys (id bigint primary key, public_key text not null, private_key text not null)",
+        `create table if not exists push_subscriptions (endpoint text primary key, owner text not null, p256dh text not null,
+           auth text not null, expires_at bigint not null)`,
+        "create index if not exists push_subscriptions_owner on push_subscriptions (owner, expires_at)",
+        "create index if not exists push_subscriptions_expiry on push_subscriptions (expires_at)",
+        "create table if not exists push_tables (leaf bigint primary key, has_wager bigint not null, expires_at bigint not null)",
+        "create table if not exists push_sent (id text primary key, expires_at bigint not null)",
+        "create index if not exists push_sent_expiry on push_sent (expires_at)",
+      ],
+    },
+  ],
+};
+
+/** The key pair with which a site identifies itself to push services (RFC 8292), in base64url. */
+export interface VapidKeys {
+  readonly publicKey: string;
+  readonly privateKey: string;
+}
+
+/** The push service's database. Any number of processes may share it. Owners are lowercase addresses. */
+export class PushStore {
+  private constructor(
+    private readonly db: Kysely<PushTables>,
+    readonly keys: VapidKeys,
+  ) {}
+
+  /** Migrates the database. `newKeys` become the site's keys unless it already has some. */
+  static async open(engine: SqlEngine<PushTables>, newKeys: VapidKeys): Promise<PushStore> {
+    await migrate(engine, PUSH_SCHEMA);
+    const { db } = engine;
+    await db
+      .insertInto("push_keys")
+      .values({ id: 1n, public_key: newKeys.publicKey, private_key: newKeys.privateKey })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+    const stored = db.selectFrom("push_keys").select(["public_key as publicKey", "private_key as privateKey"]);
+    return new PushStore(db, await stored.executeTakeFirstOrThrow());
+  }
+
+  /** Adds or renews a subscription, and deletes the owner's oldest ones beyond the limit. */
+  async subscribe(owner: string, { endpoint, keys }: PushTarget, now: number): Promise<void> {
+    const row = { owner, ...keys, expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
+    await this.db
+      .insertInto("push_subscriptions")
+      .values({ endpoint, ...row })
+      .onConflict((conflict) => conflict.column("endpoint").doUpdateSet(row))
+      .execute();
+    const others = (query: Kysely<PushTables>) =>
+      query.selectFrom("push_subscriptions").select("endpoint").where("owner", "=", owner).where("endpoint", "!=", endpoint);
+    const newest = others(this.db).orderBy("expires_at", "desc").limit(PUSH_LIMITS.perOwner - 1);
+    await this.db
+      .deleteFrom("push_subscriptions")
+      .where("endpoint", "in", others(this.db))
+      .where("endpoint", "not in", newest)
+      .execute();
+  }
+
+  async unsubscribe(endpoint: string): Promise<void> {
+    await this.db.deleteFrom("push_subscriptions").where("endpoint", "=", endpoint).execute();
+  }
+
+  async subscriptionsOf(owners: readonly string[]): Promise<PushTarget[]> {
+    if (owners.length === 0) return [];
+    const rows = await this.db.selectFrom("push_subscriptions").selectAll().where("owner", "in", owners).execute();
+    return rows.map(({ endpoint, p256dh, auth }) => ({ endpoint, keys: { p256dh, auth } }));
+  }
+
+  async watch(leaf: number, hasWager: boolean, expiresAt: number): Promise<void> {
+    const row = { has_wager: BigInt(hasWager), expires_at: BigInt(expiresAt) };
+    await this.db
+      .insertInto("push_tables")
+      .values({ leaf: BigInt(leaf), ...row })
+      .onConflict((conflict) => conflict.column("leaf").doUpdateSet(row))
+      .execute();
+  }
+
+  async unwatch(leaf: number): Promise<void> {
+    await this.db.deleteFrom("push_tables").where("leaf", "=", BigInt(leaf)).execute();
+  }
+
+  /** Returns the leaf indexes of up to `limit` watched tables. Those with a wager come first, as free ones cost nothing. */
+  async watched(limit: number): Promise<number[]> {
+    const tables = this.db.selectFrom("push_tables").select("leaf").orderBy("has_wager", "desc").orderBy("expires_at");
+    return (await tables.limit(limit).execute()).map(({ leaf }) => Number(leaf));
+  }
+
+  /** Records a notification as sent. Of all callers with the same `id`, it returns true to exactly one. */
+  async claim(id: string, expiresAt: number): Promise<boolean> {
+    const claimed = await this.db
+      .insertInto("push_sent")
+      .values({ id, expires_at: BigInt(expiresAt) })
+      .onConflict((conflict) => conflict.doNothing())
+      .returning("id")
+      .execute();
+    return claimed.length > 0;
+  }
+
+  /**
+   * Deletes expired rows. If there are still too many subscriptions, it deletes those that were renewed longest ago, so
+   * that a full table never turns away an active player.
+   */
+  async sweep(now: number): Promise<void> {
+    for (const table of ["push_subscriptions", "push_tables", "push_sent"] as const)
+      await this.db.deleteFrom(table).where("expires_at", "<=", BigInt(now)).execute();
+    await sql`delete from push_subscriptions where expires_at <= (
+      select expires_at from push_subscriptions order by expires_at desc limit 1 offset ${sql.lit(PUSH_LIMITS.total)})`.execute(this.db);
+  }
+}

@@ -1,0 +1,105 @@
+import { LRUCache } from "lru-cache";
+import { generateVAPIDKeys } from "web-push";
+import type { GameWithRules } from "../../protocol/api/hostedGames";
+import { repeat } from "../../runtime/async/loop";
+import { anonymousClient, type Client } from "../../runtime/http/client";
+import { fetchFor } from "../../runtime/http/fetchFor";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { listen, type Listening } from "../../runtime/http/listen";
+import type { Started, Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
+import type { Clock } from "../../runtime/ports";
+import { openEngine } from "../../runtime/sql/openEngine";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { systemClock } from "../../runtime/systemClock";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { rulesOfCode } from "../../sdk/rules/ruleBook";
+import type { Rules } from "../../sdk/rules/rules";
+import { ask, type ServerError } from "../../sdk/site/server";
+import { SequencerFeed } from "../web/sequencerFeed";
+import { addPushRoutes } from "./pushRoutes";
+import { sendNotification, type Notification, type SenderDeps } from "./pushSender";
+import { PushStore, type PushTables } from "./pushStore";
+import { TurnWatcher } from "./turnWatcher";
+
+const STEP_MS = 1_000;
+const RELOAD_MS = 5_000;
+const SWEEP_MS = 600_000;
+/** Each game's rules have an EVM instance of their own. */
+const CACHED_RULES = 32;
+
+/** Configuration of the push service. It contains no key that can spend funds. */
+export interface PushConfig extends Listening {
+  readonly store: StoreLocation;
+  /** The origin at which players reach the web app. */
+  readonly origin: string | undefined;
+  /** URLs of the sequencer and of the site's web server. */
+  readonly sequencer: string;
+  readonly web: string;
+  /** Reverse proxies whose `X-Forwarded-For` is trusted. */
+  readonly proxies: readonly string[];
+  readonly tokenSecretFile?: string | undefined;
+}
+
+/** Starts the service that sends Web Push notifications. Throws CONFIG_INVALID if its port cannot be used. */
+export async function startPush(
+  config: PushConfig,
+  log: Log,
+  { clock = systemClock, request }: Pick<SenderDeps, "request"> & { readonly clock?: Clock } = {},
+): Promise<Started> {
+  const engine = openEngine<PushTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
+  const [app, closing] = [createHttpApi(config.proxies, log, config.tokenSecretFile), new AbortController()];
+  const closables = [
+    { name: "notifications", close: async () => closing.abort() },
+    { name: "push", close: () => app.close() },
+    { name: "store", close: () => engine.close() },
+  ];
+  try {
+    const store = await PushStore.open(engine, generateVAPIDKeys());
+    // Push services accept only an HTTPS origin as the contact.
+    const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";
+    const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
+    const notify = (notification: Notification): void =>
+      void sendNotification({ store, subject, clock, log, request }, notification, closing.signal).catch(onError);
+    const api = new SequencerApi(config.sequencer);
+    const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
+    const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
+    closables.unshift({ name: "feed", close: async () => feed.close() });
+    // The sequencer may be another operator's, so it never receives a client's token.
+    const apiFor = ({ ip }: Client) => new SequencerApi(config.sequencer, fetchFor(anonymousClient(ip)));
+    serveMetrics(app);
+    app.get("/health", async () => ({ alive: true }));
+    addPushRoutes(app, { store, turns, clock, apiFor });
+    const every =
+      (milliseconds: number, step: () => Promise<void>): Work =>
+      (signal) =>
+        repeat(() => step().then(() => clock.sleep(milliseconds, signal)), { clock, maxBackoffMs: 10_000, onError }, signal);
+    const parts = [
+      every(RELOAD_MS, () => turns.reload()),
+      every(SWEEP_MS, () => store.sweep(Math.floor(clock.now() / 1_000))),
+      every(STEP_MS, () => {
+        if (turns.topics.size > 0) feed.connect();
+        feed.subscribe();
+        return turns.step();
+      }),
+    ];
+    return { address: await listen(app, config, "push.port"), parts, closables };
+  } catch (error) {
+    for (const { close } of closables) await close();
+    throw error;
+  }
+}
+
+/** Returns a function that loads a game's rules from the site's web server. It finds none for a game that is not hosted. */
+function rulesAt(origin: string): (gameId: bigint) => Promise<Rules | undefined> {
+  const cache = new LRUCache<bigint, Rules>({
+    max: CACHED_RULES,
+    fetchMethod: (gameId) =>
+      ask<GameWithRules>({ origin }, `/games/${gameId}`).then(
+        ({ code, callGas }) => rulesOfCode(code, callGas),
+        (error: ServerError) => (error.code === "SERVER_UNAVAILABLE" || error.code === "RATE_LIMITED" ? Promise.reject(error) : undefined),
+      ),
+  });
+  return (gameId) => cache.fetch(gameId);
+}

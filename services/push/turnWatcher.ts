@@ -1,0 +1,109 @@
+import { tableName } from "../../protocol/layer2/tableName";
+import { TimeSlices } from "../../runtime/async/timeSlices";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { sharesOf } from "../../sdk/board/localTable";
+import { parseSession, type L2Session, type SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { ANYONE, type Rules } from "../../sdk/rules/rules";
+import { hexToBytes } from "../../protocol/hex";
+import type { Notification } from "./pushSender";
+import type { PushStore } from "./pushStore";
+
+/**
+ * Time for which a table must stay unchanged before the player to move is notified. Someone who is looking at the board
+ * usually moves sooner, and so does a board that reveals a secret by itself.
+ */
+export const PATIENCE_MS = 10_000;
+/** The number of topics that the sequencer allows on one connection. */
+const MAX_TABLES = 4_000;
+/** Limit on the tables that one step examines, which keeps its requests within the sequencer's rate limit. */
+const TABLES_PER_STEP = 20;
+
+interface WatcherDeps {
+  readonly store: PushStore;
+  readonly api: Pick<SequencerApi, "session">;
+  readonly clock: Pick<Clock, "now" | "monotonic">;
+  readonly log: Log;
+  /** Returns a game's rules, or undefined if this site does not host the game. */
+  rulesOf(gameId: bigint): Promise<Rules | undefined>;
+  /** Starts sending a notification. */
+  notify(notification: Notification): void;
+}
+
+/** Follows the tables at which subscribers sit, and notifies a player whose turn has lasted for `PATIENCE_MS`. */
+export class TurnWatcher {
+  /** The topics of the watched tables, for the sequencer's feed. */
+  readonly topics = new Map<string, unknown>();
+  /** The tables that have not been examined since their last change, oldest change first. */
+  private readonly changes = new Map<number, { readonly at: number; readonly session: L2Session | undefined }>();
+
+  constructor(private readonly deps: WatcherDeps) {}
+
+  /**
+   * Watches the table at a leaf until it ends, if one of its players has a subscription. Anyone may ask for this, because
+   * it only causes the notifications that those players want.
+   */
+  async watch(session: L2Session | undefined): Promise<void> {
+    const { store, clock } = this.deps;
+    if (session === undefined) return;
+    if ((await store.subscriptionsOf(session.players.map(({ owner }) => owner))).length === 0) return;
+    // Outages stop the game clocks, so a game can outlast its nominal life.
+    const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds;
+    await store.watch(session.index, session.stake > 0n, expiresAt);
+    await this.reload();
+  }
+
+  /** Reads the watched tables, which other processes may have changed. */
+  async reload(): Promise<void> {
+    const leaves = await this.deps.store.watched(MAX_TABLES);
+    this.topics.clear();
+    for (const leaf of leaves) this.topics.set(`table:${leaf}`, true);
+  }
+
+  /** Records that tables have changed. `pushed` is the new session, if the sequencer sent it. */
+  changed(topics: readonly string[], pushed?: unknown): void {
+    for (const topic of topics) {
+      const index = Number(topic.slice("table:".length));
+      this.changes.delete(index);
+      this.changes.set(index, { at: this.deps.clock.monotonic(), session: parseSession(pushed) });
+    }
+  }
+
+  /** Examines the tables that have been unchanged for long enough. A table that cannot be read is tried again later. */
+  async step(): Promise<void> {
+    const { api, clock, log } = this.deps;
+    const settled = [...this.changes].filter(([, { at }]) => at + PATIENCE_MS <= clock.monotonic());
+    const slices = new TimeSlices();
+    for (const [index, change] of settled.slice(0, TABLES_PER_STEP)) {
+      if (this.changes.get(index) !== change) continue;
+      this.changes.delete(index);
+      const topic = `table:${index}`;
+      if (!this.topics.has(topic)) continue;
+      try {
+        await this.examine(index, change.session ?? (await api.session(index)));
+      } catch (error) {
+        log.warn({ table: index, error }, "failed to find the player to move");
+        if (!this.changes.has(index)) this.changed([topic]);
+      }
+      await slices.next();
+    }
+  }
+
+  private async examine(index: number, session: L2Session | undefined): Promise<void> {
+    const { store, rulesOf, notify, clock } = this.deps;
+    if (session?.phase === "waiting") return;
+    const rules = session && (await rulesOf(session.game.gameId));
+    if (session === undefined || rules === undefined) {
+      this.topics.delete(`table:${index}`);
+      return store.unwatch(index);
+    }
+    if ((await sharesOf(rules, session.state, session.seats)) !== null) return;
+    const [turn, id] = [await rules.turn(hexToBytes(session.state)), tableName(session)];
+    const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);
+    const seconds = Math.max(0, Math.min(session.moveSeconds, remaining));
+    for (const { player, owner, nonce } of session.players) {
+      if (turn === ANYONE || turn === BigInt(player))
+        notify({ occasion: `move ${id} ${player} ${nonce}`, owner, message: { kind: "move", id }, seconds });
+    }
+  }
+}
