@@ -43,7 +43,7 @@ withInitOptions(withConfig("init"), 7_480)
 withConfig("proxy")
   .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificate (lego)")
   .action(async ({ config }: { readonly config: string }) => {
-    const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config);
+    const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config, process.env);
     const { startProxy } = await import("./proxy/startProxy");
     process.exitCode = await serve({ operator: "proxy", level: "info" }, async (log) => {
       const started = await startProxy(settings, systemClock, log);

@@ -2,7 +2,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import { Haproxy, type HaproxySettings } from "../../services/proxy/haproxy";
+import { Haproxy } from "../../services/proxy/haproxy";
+import type { HaproxySettings } from "../../services/proxy/haproxyConfig";
 import { HAPROXY_CONFIG } from "../../services/proxy/proxyConfig";
 import { endWithParent } from "../endWithParent";
 

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { configError } from "../../runtime/config/settings";
+import { expandServers, variablesOf, type HaproxySettings } from "./haproxyConfig";
 
 /** Name of HAProxy's copy of the certificate. The runtime API cannot name a path that has spaces. */
 const CERTIFICATE = "site.pem";
@@ -16,27 +17,6 @@ const START_MS = 60_000;
 const RESPONSE_MS = 5_000;
 /** Number of characters of HAProxy's output that are kept to explain why it exited. */
 const KEPT_OUTPUT = 4_000;
-
-/** The values that `ops/haproxy.cfg` needs. Every address has the form `host:port`. */
-export interface HaproxySettings {
-  /** Path of HAProxy's configuration file. */
-  readonly configFile: string;
-  /** The public address. Without it, only `http` is served. */
-  readonly bind?: string | undefined;
-  /** Path of a PEM file with the certificate chain and its key. Without it, `bind` serves plain HTTP. */
-  readonly certificate?: string | undefined;
-  /** Requests for any host other than those of the two origins get a 421 response. */
-  readonly origin: string;
-  readonly filesOrigin?: string | undefined;
-  readonly tokenSecret: string;
-  readonly web: string;
-  /** A web server that takes over while `web` fails its health check. */
-  readonly standby?: string | undefined;
-  /** The site's own sequencer. Without it, `/rollup` goes to the web server. */
-  readonly sequencer?: string | undefined;
-  /** The public address that redirects to HTTPS, and the ACME client to which it passes challenges. */
-  readonly http?: { readonly bind: string; readonly acme: string } | undefined;
-}
 
 /** A running HAProxy process. */
 export class Haproxy {
@@ -68,11 +48,19 @@ export class Haproxy {
    * @throws CONFIG_INVALID with that output if it does not start.
    */
   static async start(settings: HaproxySettings, say: (text: string) => void = () => undefined): Promise<Haproxy> {
+    const config = expandServers(readFileSync(settings.configFile, "utf8"), settings);
     const directory = mkdtempSync(join(tmpdir(), "haproxy-"));
+    const configFile = join(directory, "haproxy.cfg");
+    writeFileSync(configFile, config);
     if (settings.certificate !== undefined) copyFileSync(settings.certificate, join(directory, CERTIFICATE));
-    // Debian installs HAProxy in a directory that is not on an ordinary user's path.
-    const env = { PATH: `${process.env.PATH}:/usr/sbin`, ...variablesOf(settings, directory) };
-    const child = spawn("haproxy", ["-db", "-f", settings.configFile], { env, stdio: ["ignore", "ignore", "pipe"] });
+    const env = {
+      // Debian installs HAProxy in a directory that is not on an ordinary user's path.
+      ...{ PATH: `${process.env.PATH}:/usr/sbin`, ...variablesOf(settings) },
+      // A frontend needs a listener, so it gets one that nothing connects to.
+      ...{ BIND: settings.bind ?? join(directory, "unused.sock"), RUN_DIRECTORY: directory },
+      CERTIFICATE: settings.certificate && join(directory, CERTIFICATE),
+    };
+    const child = spawn("haproxy", ["-db", "-f", configFile], { env, stdio: ["ignore", "ignore", "pipe"] });
     const proxy = new Haproxy(child, directory, say);
     for (let waited = 0; waited < START_MS && !proxy.hasExited; waited += POLL_MS) {
       if (await proxy.command("show info").catch(() => "")) return proxy;
@@ -112,17 +100,4 @@ export class Haproxy {
     this.child.kill("SIGTERM");
     await this.exited;
   }
-}
-
-/** Returns the environment variables of the configuration file. Those that are undefined are not passed on. */
-function variablesOf(settings: HaproxySettings, directory: string): NodeJS.ProcessEnv {
-  const { bind, certificate, origin, filesOrigin, tokenSecret, web, standby, sequencer, http } = settings;
-  return {
-    // A frontend needs a listener, so it gets one that nothing connects to.
-    ...{ BIND: bind ?? join(directory, "unused.sock"), RUN_DIRECTORY: directory },
-    CERTIFICATE: certificate && join(directory, CERTIFICATE),
-    ...{ SITE_HOST: new URL(origin).host, FILES_HOST: filesOrigin && new URL(filesOrigin).host },
-    ...{ TOKEN_SECRET: tokenSecret, WEB: web, WEB_STANDBY: standby, SEQUENCER: sequencer },
-    ...{ BIND_HTTP: http?.bind, ACME: http?.acme },
-  };
 }

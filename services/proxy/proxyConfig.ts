@@ -2,21 +2,19 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
 import type { Listening } from "../../runtime/http/listen";
-import type { HaproxySettings } from "./haproxy";
+import { DEFAULT_CONNECTIONS, type HaproxySettings } from "./haproxyConfig";
 
 /** The shipped configuration of HAProxy, both in a checkout and in a release archive. */
 export const HAPROXY_CONFIG = resolve(__dirname, "../../ops/haproxy.cfg");
 
 const port = z.int().min(1).max(65_535);
-const server = z.string().regex(/^(\[[\da-f:]+\]|[\w.-]+):\d{1,5}$/i, "expected a host and port such as 10.0.0.2:7480");
 
 /** Schema of the reverse proxy's settings, documented in `../config.example.yaml`. */
 export const proxySettings = z.strictObject({
   host: z.union([z.ipv4(), z.ipv6()], "expected an IP address").optional(),
   httpPort: port.default(80),
   monitorPort: port.optional(),
-  sites: z.array(server).min(1).max(2).optional(),
-  sequencer: server.optional(),
+  connections: z.int("expected a whole number").min(DEFAULT_CONNECTIONS).max(500_000).default(DEFAULT_CONNECTIONS),
   certificate: z.string().min(1).optional(),
   acme: z
     .strictObject({
@@ -44,9 +42,12 @@ export interface AcmeConfig {
 export interface ProxyConfig {
   readonly haproxy: Omit<HaproxySettings, "certificate" | "tokenSecret">;
   readonly tokenSecretFile: string;
-  /** The PEM file with the certificate chain and its key. With `acme`, it is missing until lego has obtained it. */
-  readonly certificate: string;
-  /** Undefined if the operator supplies the certificate. */
+  /**
+   * The PEM file with the certificate chain and its key. With `acme`, it is missing until lego has obtained it.
+   * Undefined on a machine that does not face the internet.
+   */
+  readonly certificate: string | undefined;
+  /** Undefined if the operator supplies the certificate, or if none is needed. */
   readonly acme: AcmeConfig | undefined;
   readonly monitor: Listening;
 }

@@ -54,8 +54,8 @@ class ReverseProxy {
 
   async start(): Promise<void> {
     const { haproxy: settings, tokenSecretFile, certificate, acme } = this.config;
-    const found = readCertificate(certificate);
-    if (found === undefined && acme === undefined)
+    const found = certificate === undefined ? undefined : readCertificate(certificate);
+    if (certificate !== undefined && found === undefined && acme === undefined)
       throw configError([`proxy.certificate: ${certificate} does not exist.`]);
     const haproxy = await Haproxy.start(
       {
@@ -94,14 +94,14 @@ class ReverseProxy {
 
   async metrics(): Promise<string> {
     this.own.expiry.set(this.served === undefined ? 0 : Date.parse(this.served.leaf.validTo) / 1_000);
-    return (await Promise.all([withBuildInfo(), this.own.registry, this.haproxy].map((each) => each?.metrics()))).join(
-      "",
-    );
+    const own = this.config.certificate === undefined ? undefined : this.own.registry;
+    return (await Promise.all([withBuildInfo(), own, this.haproxy].map((each) => each?.metrics()))).join("");
   }
 
   /** Obtains a certificate if one is due, and serves the certificate file if it has changed. */
   private async renew(signal: AbortSignal): Promise<void> {
     const { acme, certificate } = this.config;
+    if (certificate === undefined) return;
     if (acme !== undefined && needsRenewal(readCertificate(certificate), acme.domains, this.clock.now()))
       await obtainCertificate(acme, signal);
     const found = readCertificate(certificate);

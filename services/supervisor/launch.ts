@@ -42,14 +42,14 @@ export interface Launch {
 type Send = (prepare: () => Promise<readonly [key: string, call: Call]>) => Promise<void>;
 
 /**
- * Determines which on-chain setup is missing. Returns undefined if nothing is, or if another site runs the sequencer.
+ * Determines which on-chain setup is missing. Returns undefined if nothing is, or if it is another machine's task.
  *
  * The sequencer bond counts as missing only before the first batch, so a bond that was slashed for an invalid batch is
  * never paid again automatically.
  * @throws CONFIG_INVALID if the sequencer's account cannot afford the bond.
  */
 export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise<Launch | undefined> {
-  if (site.sequencer === undefined) return undefined;
+  if (site.sequencer === undefined || !site.layout.launches) return undefined;
   const access = new ChainAccess(site.chains[0]);
   const sequencer = await addressOf(site.sequencer.sender as KeySource);
   const view = access.views(ROLLUP, site.rollup.address, signal);

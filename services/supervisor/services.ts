@@ -62,7 +62,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "store and serve the files of games, parcels, creations and accounts",
     server: ({ files }) => files,
     ready: "/health",
-    async start({ files, indexer, visitorRpc, chains: [home] }, log) {
+    async start({ files, indexer, sponsor: { visitorRpc }, chains: [home] }, log) {
       const contracts: Readonly<Record<string, { readonly address: string } | undefined>> =
         home.deploymentFile.contracts;
       const addressOf = async (name: string) => contracts[name]?.address;
@@ -94,10 +94,10 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   },
 };
 
-/** Returns the services that a site runs, each with the address that it listens on. */
+/** Returns the services that this machine runs, each with the address that it listens on. */
 export function servicesOf(site: SiteConfig): readonly (Service & Listening & { readonly name: string })[] {
   return Object.entries(SERVICES).flatMap(([name, service]) => {
-    const server = service.server(site);
+    const server = name === "sequencer" || site.layout.roles.includes("web") ? service.server(site) : undefined;
     return server === undefined ? [] : [{ ...service, name, host: server.host, port: server.port }];
   });
 }

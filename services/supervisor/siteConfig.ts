@@ -25,6 +25,7 @@ import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/no
 import { proxySettings } from "../proxy/proxyConfig";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
+import { hostOn, layoutOf, machinesSchema, type Layout } from "./machines";
 import { requireSeparateOrigins } from "./siteOrigins";
 
 /** The entries of a site's directory that belong to no service. `siteData.ts` lists everything that a site stores. */
@@ -68,7 +69,7 @@ export const siteChainSchema = chains.element.extend({
 
 const ownSequencer = sequencerSchema
   .omit({ directory: true, origin: true })
-  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies });
+  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies, url: httpUrl.optional() });
 
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
 export const siteSchema = z.strictObject({
@@ -79,6 +80,7 @@ export const siteSchema = z.strictObject({
   chains: z.array(siteChainSchema).min(1, "must list at least the home chain").max(255),
   directory: z.string().min(1).default("data/site"),
   postgres,
+  machines: machinesSchema,
   stake: nativeAmount.transform(floorAmount).prefault(0.001),
   certifiedAbove: nativeAmount.prefault(0.1),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
@@ -125,15 +127,17 @@ export interface SiteConfig extends Pick<
 > {
   readonly path: string;
   readonly directory: string;
+  /** What this machine runs, and where the site's other machines are. */
+  readonly layout: Layout;
   /** The file with the secret that signs client tokens and seat tokens. The first service to start creates it. */
   readonly tokenSecretFile: string;
   /** The home chain comes first. */
   readonly chains: readonly [SiteChain, ...SiteChain[]];
-  /** How the services read the home chain for visitors. */
+  /** How the home chain is read for visitors, with the limit for all machines together. */
   readonly visitorRpc: VisitorRpcConfig;
   readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
   readonly monitor: Listening;
-  /** Undefined if another site runs the sequencer. */
+  /** Undefined if this machine runs no sequencer. */
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
   /** Undefined if no keeper key is configured. */
@@ -160,34 +164,35 @@ export function urlOf({ host, port }: Listening): string {
  * Reads a site's configuration file and the deployment files that it refers to. Throws CONFIG_INVALID if any of them is
  * invalid.
  */
-export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv = {}): SiteConfig {
-  const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
-  requireSeparateOrigins(file);
+export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteConfig {
+  const { file, layout } = readSiteFile(path, env);
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const chains = chainsOf(file, folder);
   const storeAt = (key: string, url?: string) => (url === undefined ? undefined : { postgres: postgresUrl(key, url) });
-  const shared = storeAt("postgres", DATABASE_URL || file.postgres);
+  const shared = storeAt("postgres", file.postgres);
   const place = (offset: number, given: { readonly host?: string; readonly port?: number | undefined }) => ({
-    host: given.host ?? LOOPBACK,
+    host: hostOn(layout, given.host),
     port: given.port ?? file.web.port + offset,
   });
   const tokenSecretFile = resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret"));
   const behindWeb = { proxies: [LOOPBACK], tokenSecretFile };
   const visitorRpc = visitorRpcOf(chains[0], file);
   const relayerOf = relayerConfigs(file, folder, directory, tokenSecretFile);
-  const sequencer =
-    typeof file.sequencer === "string" ? undefined : relayerOf("sequencer", file.sequencer, place(2, file.sequencer));
-  const sequencerUrl = sequencer === undefined ? (file.sequencer as string).replace(/\/+$/, "") : urlOf(sequencer.api);
+  const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
+  const sequencer = own && layout.sequencer && relayerOf("sequencer", own, layout.sequencer);
+  const sequencerUrl = sequencerUrlOf(file, layout);
+  // The services that run on all web machines at once share the limit. The others are active on only one machine.
+  const sharedRpc = { ...visitorRpc, totalCallsPerSecond: visitorRpc.totalCallsPerSecond / layout.webServers.length };
   const indexer: IndexerConfig = {
     ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
     chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
-    totalCallsPerSecond: visitorRpc.totalCallsPerSecond,
+    totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
     store: shared ?? { sqlite: join(directory, "indexer/indexer.sqlite") },
     directory: join(directory, "indexer"),
   };
   const sponsor = {
-    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl, visitorRpc },
+    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl, visitorRpc: sharedRpc },
     relayer: relayerOf(
       "sponsor",
       file.sponsor,
@@ -215,19 +220,49 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
   const web = {
-    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: sequencer !== undefined },
+    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: own !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
-    ...webOf(file, chains, folder),
+    ...{ ...webOf(file, chains, folder), totalCallsPerSecond: sharedRpc.totalCallsPerSecond },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
   };
   return {
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
-    visitorRpc,
+    ...{ visitorRpc, layout },
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };
+}
+
+/** Reads a site's configuration file, and completes it with the environment variables and this machine's entry. */
+function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: SiteFile; readonly layout: Layout } {
+  const given = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
+  requireSeparateOrigins(given);
+  const layout = layoutOf(given, env);
+  const { web, sequencer, sponsor, indexer } = given;
+  // Any machine may forward a visitor's request. A connection to a loopback address comes from 127.0.0.1.
+  const proxies = [
+    ...layout.machines.map(({ address }) => address),
+    ...(layout.localHost === LOOPBACK ? [] : [LOOPBACK]),
+  ];
+  const file: SiteFile = {
+    ...{ ...given, postgres: env.DATABASE_URL || given.postgres, keeper: layout.machine?.keeper ?? given.keeper },
+    web: { ...web, host: layout.machine?.address ?? web.host, proxies: [...web.proxies, ...proxies] },
+    sequencer:
+      typeof sequencer === "string" ? sequencer : { ...sequencer, proxies: [...sequencer.proxies, ...proxies] },
+    sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
+    indexer: { ...indexer, follow: indexer.follow && layout.follows },
+  };
+  if (layout.webServers.length > 1 && file.postgres === undefined)
+    throw configError(["postgres: several web machines need a shared database. Set this, or set DATABASE_URL."]);
+  return { file, layout };
+}
+
+/** Returns the URL at which this machine's services reach the sequencer, or the leader of several. */
+function sequencerUrlOf({ sequencer }: SiteFile, { leader, sequencers }: Layout): string {
+  const given = typeof sequencer === "string" ? sequencer : sequencer.url;
+  return given?.replace(/\/+$/, "") ?? urlOf(leader ?? (sequencers[0] as Listening));
 }
 
 /** Resolves the web server's settings that do not depend on the other services. */

@@ -50,7 +50,7 @@ export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<
   const games = await findGames(site, signal);
   if (!GAMES.every((game) => game in games)) {
     const remedy =
-      "Run `site run` on the machine with the sequencer's key to register them, or list their IDs under games.";
+      "Run `site run` on the first machine that runs the sequencer to register them, or list their IDs under games.";
     throw new RelayerError("CONFIG_INVALID", `This sponsor has not registered the sample games. ${remedy}`);
   }
   const { address: rollup, startBlock } = site.rollup;

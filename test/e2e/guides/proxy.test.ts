@@ -144,8 +144,8 @@ describe("Two sites behind ops/haproxy.cfg", () => {
 
   before(async () => {
     sites = [await startSite("first"), await startSite("second")];
-    const [web = "", standby] = sites.map(({ host }) => host);
-    proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, web, standby });
+    const webServers = sites.map(({ host }) => host);
+    proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, webServers });
   });
 
   after(async () => {
@@ -183,7 +183,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
   const cleanups: (() => unknown)[] = [];
 
   async function start(options: Partial<LocalProxyOptions> = {}): Promise<void> {
-    const upstreams = { web: web.host, sequencer: sequencer.host };
+    const upstreams = { webServers: [web.host], sequencers: [sequencer.host] };
     proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, ...upstreams, ...options });
     cleanups.push(proxy.stop);
   }
@@ -375,7 +375,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
 
   it("keeps room for seated addresses and for light users when connections are scarce", async () => {
     // The threshold is lowered, so that the test needs few sockets.
-    await startEdited("fe_conn gt 4500", "fe_conn gt 10");
+    await startEdited('"$CROWDED_CONNECTIONS"', "10");
     await get("/rollup", { headers: bearer("seat:1/0"), localAddress: "127.0.0.2" });
     const [, others] = ["127.0.0.2", "127.0.0.3"].map((address) => times(30, () => open(address)));
     await until("the refusals", async () => (others?.filter(({ closed }) => closed).length ?? 0) >= 14);

@@ -32,7 +32,7 @@ export async function startPublicSite(folder: string, stops: (() => Promise<void
   stops.push(() => site.stop());
   const config = loadSiteConfig(join(options.directory, "site/site.yaml"));
   const tokenSecret = loadTokenSecret(config.tokenSecretFile);
-  const upstreams = { web: new URL(site.url).host, sequencer: new URL(site.sequencer).host };
+  const upstreams = { webServers: [new URL(site.url).host], sequencers: [new URL(site.sequencer).host] };
   const startProxy = () => startHaproxy({ ...origins, ...upstreams, port, certificate, tokenSecret });
   let proxy = await startProxy();
   stops.push(() => proxy.stop());
