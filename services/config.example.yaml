@@ -252,6 +252,12 @@ identity:
   # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
   {}
 
+# The push service, which notifies players of their turns and of accepted invitations
+# (docs/specification/services/push.md). It needs no settings. Remove the `{}` below if you add one.
+push:
+  # e.g. port: 7491
+  {}
+
 # Interval at which the sequencer and the sponsor poll the rollup contract, in milliseconds.
 # pollMs: 2000
 

@@ -73,7 +73,13 @@ async function buildWebApp(): Promise<void> {
       },
     },
   });
-  writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...ROUTES.map(({ pattern }) => pattern)]));
+  const paths = ["/", ...ROUTES.map(({ pattern }) => pattern)];
+  writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(paths));
+  await bundle({
+    entryPoints: [join(__dirname, "serviceWorker/serviceWorker.ts")],
+    ...{ bundle: true, minify: true, outfile: join(DRAFT, "service-worker.js"), target: "es2022", format: "iife" },
+    define: { PAGE_SEGMENTS: JSON.stringify([...new Set(paths.map((path) => path.split("/")[1]))]) },
+  });
   writeFileSync(join(DRAFT, "licences.txt"), licencesOf(bundled));
   await compress();
   writeFileSync(join(DRAFT, WORLD_FILE), await world);

@@ -85,6 +85,7 @@ export async function startLocalSite(
     files: { ...local.files, port: files },
     nostr: { ...local.nostr, port: nostr },
     identity: { ...options.identity, port: identity },
+    push: { port: await freePort() },
     sequencer: { ...local.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },

@@ -20,6 +20,12 @@ export interface HttpResponse {
   readonly body: Readable;
 }
 
+/** The content of a POST request. */
+export interface Upload {
+  readonly headers: Readonly<Record<string, string | number>>;
+  readonly body: Buffer;
+}
+
 /** Closes idle connections before the server does. Many servers close them after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
 const clientsWith = (options: http.AgentOptions) => ({
@@ -59,26 +65,27 @@ const PIECE_CHUNKS = 1_024;
  * body.
  */
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
-  return send(ANYWHERE, url, signal, json);
+  const upload = json === undefined ? undefined : { headers: { "content-type": "application/json" }, body: Buffer.from(json) };
+  return send(ANYWHERE, url, signal, upload);
 }
 
 /**
  * Like {@link httpRequest}, but for an untrusted URL. Rejects with `PrivateIpError` unless the URL leads to the public
  * internet. An outbound proxy resolves host names itself, so the proxy must block private addresses.
  */
-export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpResponse> {
+export async function publicRequest(url: URL, signal: AbortSignal, upload?: Upload): Promise<HttpResponse> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
   if (isIP(host) !== 0 && !isPublicIp(host)) throw new PrivateIpError(host);
-  return send(PUBLIC, url, signal);
+  return send(PUBLIC, url, signal, upload);
 }
 
-function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
+function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, upload?: Upload): Promise<HttpResponse> {
   const { request, agent } = url.protocol === "https:" ? secure : plain;
   const isLocal = LOOPBACK.test(url.hostname);
   // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
   const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
   const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };
-  const post = json !== undefined && { method: "POST", headers: { ...headers, "content-type": "application/json" } };
+  const post = upload && { method: "POST", headers: { ...headers, ...upload.headers } };
   return new Promise((resolve, reject) => {
     const proxy = isLocal ? undefined : proxyFor(url, process.env);
     const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
@@ -90,7 +97,7 @@ function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal,
     // A response that switches protocols closes the request without an error.
     const closed = (): void => reject(new Error("the connection was closed without a response"));
     sent.once("close", closed).once("response", () => sent.off("close", closed));
-    sent.end(json);
+    sent.end(upload?.body);
   });
 }
 

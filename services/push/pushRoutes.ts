@@ -45,12 +45,18 @@ const subscriptionRequest = z.object({
   signature: z.string().regex(/^0x[0-9a-f]{128}$/, "expected 64 bytes in hex"),
 });
 
+/** The parts of a layer 2 account that authorize a subscription. */
+interface Holder {
+  readonly owner: string;
+  readonly keys: readonly { readonly address: string; readonly expiry: bigint; readonly gameId: bigint }[];
+}
+
 interface RouteDeps {
   readonly store: PushStore;
   readonly turns: Pick<TurnWatcher, "watch">;
   readonly clock: Pick<Clock, "now" | "monotonic">;
   /** Returns a sequencer client whose requests count against the limits of `client`. */
-  apiFor(client: Client): Pick<SequencerApi, "account" | "session">;
+  apiFor(client: Client): Pick<SequencerApi, "session"> & { account(index: number): Promise<Holder | undefined> };
 }
 
 /** Adds the routes under `PUSH_PATH`. They are specified in `docs/specification/services/push.md`. */

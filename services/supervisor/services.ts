@@ -83,6 +83,12 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ready: "/health",
     start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
   },
+  push: {
+    description: "send Web Push notifications about turns and accepted invitations",
+    server: ({ push }) => push,
+    ready: "/health",
+    start: async (site, log) => (await import("../push/startPush")).startPush(site.push, log),
+  },
   web: {
     description: "serve the web app and proxy its API requests",
     server: ({ web }) => web,

@@ -23,6 +23,7 @@ import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
 import { proxySettings } from "../proxy/proxyConfig";
+import type { PushConfig } from "../push/startPush";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 import { hostOn, layoutOf, machinesSchema, type Layout } from "./machines";
@@ -100,6 +101,7 @@ export const siteSchema = z.strictObject({
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
+  push: z.strictObject({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -146,6 +148,7 @@ export interface SiteConfig extends Pick<
   readonly files: FilesConfig;
   readonly nostr: NostrConfig & StorageConfig & Listening;
   readonly identity: IdentityConfig & Listening;
+  readonly push: PushConfig;
   /**
    * Highest wager, in wei, at which the web app reveals a player's secret without waiting for the validators' batch
    * certificate.
@@ -219,7 +222,12 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
     ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
+  const push = {
+    ...{ ...place(11, file.push), ...behindWeb, origin: file.origin, sequencer: sequencerUrl, web: urlOf(file.web) },
+    store: shared ?? { sqlite: join(directory, "push/push.sqlite") },
+  };
   const web = {
+    push: urlOf(push),
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: own !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
@@ -229,7 +237,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   return {
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
-    ...{ visitorRpc, layout },
+    ...{ visitorRpc, layout, push },
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };

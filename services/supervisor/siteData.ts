@@ -28,6 +28,7 @@ export function siteData(site: SiteConfig): readonly DataItem[] {
     ...indexerData(site.indexer),
     ...database(nostr.store),
     ...database(site.identity.store),
+    ...database(site.push.store),
     ...filesData(site.files),
     // The reverse proxy obtains a new certificate.
     rebuildable(join(directory, SITE_FILES.proxy)),
@@ -42,7 +43,7 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
   const notes = Object.entries({ "proxy.certificate": proxy.certificate, "web.appDirectory": web.appDirectory })
     .filter(([, path]) => path !== undefined)
     .map(([setting, path]) => `${setting}: ${path} is not in the backup. Install it again on a new machine.`);
-  const stores = [site.sponsor.relayer, site.indexer, site.nostr, site.identity].map(({ store }) => store);
+  const stores = [site.sponsor.relayer, site.indexer, site.nostr, site.identity, site.push].map(({ store }) => store);
   notes.push(...stores.flatMap(absentDatabase));
   return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
 }

@@ -59,6 +59,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly nostr?: string;
   /** URL of the identity service. If absent, the login routes are not served. */
   readonly identity?: string;
+  /** URL of the push service. If absent, `/push` is not served. */
+  readonly push?: string;
   /** URL of the keeper. If absent, votes in secret polls are not relayed. */
   readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { PUSH_PATH } from "../../protocol/api/push";
 import { SEATS_PATH } from "../../protocol/api/seats";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
@@ -43,6 +44,12 @@ const YEAR_MS = 31_536_000_000;
  * indexer set their own CORS headers.
  */
 const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc|tokens)\b/;
+
+/** The web app's files that have a fixed path. Browsers revalidate them on every use. */
+const ROOT_FILES = [
+  ...["icon.svg", "icon-180.png", "icon-192.png", "icon-512.png"],
+  ...["manifest.webmanifest", "service-worker.js", "licences.txt"],
+];
 
 /** Returns the web app's response headers. It may load pictures, files and boards from `filesOrigin`, but no code. */
 const appHeaders = (filesOrigin = "") => ({
@@ -129,7 +136,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const paths = JSON.parse(readFileSync(join(appDirectory, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
     app.get(path, async (_request, reply) => show(reply, "index.html"));
-  for (const file of ["icon.svg", "manifest.webmanifest", "licences.txt"])
+  for (const file of ROOT_FILES)
     app.get(`/${file}`, async (_request, reply) => show(reply, file));
   app.get(`/${WORLD_FILE}`, async (_request, reply) =>
     show(reply.header("content-disposition", "attachment"), WORLD_FILE),
@@ -162,6 +169,7 @@ async function addUpstreams(app: FastifyInstance, config: WebConfig, clock: Cloc
   const upstreams = { "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, ownService);
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
+  if (config.push !== undefined) await forward(app, PUSH_PATH, config.push, ownService);
   // The keeper gets no token, because it would link a ballot to the voter's other requests.
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
   if (config.nostr !== undefined) {

@@ -6,6 +6,7 @@ import { openEngine } from "../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { openTables as openIdentity } from "../../services/identity/records";
+import { PushStore, type PushTables } from "../../services/push/pushStore";
 import { IndexerStore } from "../../services/indexer/indexerStore";
 import { openBarredSafes } from "../../services/keeper/apps/people/barredSafes";
 import { EventStore } from "../../services/nostr/storage/eventStore";
@@ -28,6 +29,7 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   identity_schema_version: (at) => using(at, openIdentity),
   keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
+  push_schema_version: (at) => using<PushTables>(at, (engine) => PushStore.open(engine, { publicKey: "", privateKey: "" })),
   indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),
 };
 

@@ -107,6 +107,7 @@ export async function forgetPlayer(address: string): Promise<void> {
   if (known !== undefined && (await tablesOf(known)).length > 0) {
     throw new ServerError("STILL_SEATED");
   }
+  await (await import("./notifications")).turnOffNotifications();
   await leaveBrowser(requireNetwork(), address, known, store);
   await signOut(address);
 }

@@ -17,7 +17,11 @@ function obstacle(): string | undefined {
 
 installApps(APPS);
 const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];
-if (problem === undefined) void followSite();
+if (problem === undefined) {
+  void followSite();
+  // The app also works without its service worker, which a browser refuses if the site may not store data.
+  navigator.serviceWorker?.register(`/service-worker.js?${document.documentElement.lang}`).catch(() => undefined);
+}
 render(
   problem === undefined ? (
     <App />

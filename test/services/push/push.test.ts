@@ -1,0 +1,236 @@
+import { createPublicKey, verify } from "node:crypto";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { expect } from "chai";
+import { Signature, Wallet, hexlify, type BaseWallet } from "ethers";
+import { generateVAPIDKeys } from "web-push";
+import { subscriptionMessage, type PushTarget } from "../../../protocol/api/push";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { createHttpApi } from "../../../runtime/http/httpApi";
+import type { Upload } from "../../../runtime/http/httpRequest";
+import { createLog } from "../../../runtime/log/log";
+import { openEngine } from "../../../runtime/sql/openEngine";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { parseSession, type L2Session } from "../../../sdk/layer2/sequencerApi";
+import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import type { Rules } from "../../../sdk/rules/rules";
+import { isPushEndpoint } from "../../../services/push/pushEndpoint";
+import { addPushRoutes } from "../../../services/push/pushRoutes";
+import { sendNotification, type Notification } from "../../../services/push/pushSender";
+import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
+import { PATIENCE_MS, TurnWatcher } from "../../../services/push/turnWatcher";
+import { PushDevice } from "../../support/pushDevice";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const NOW = 1_800_000_000;
+const [ADA, BOB] = [`0x${"a".repeat(40)}`, `0x${"b".repeat(40)}`];
+const GAME_LEAF = { index: 3, kind: "Game", gameId: "1", asset: 0, rakeBps: 0, rules: ADA, callGas: 25_000, fees: "0", retired: 0 };
+const log = createLog({ operator: "push", level: "error" }, process.stderr);
+const { signal } = new AbortController();
+
+describe("A push endpoint", () => {
+  it("must belong to a browser vendor [PUSH-1]", () => {
+    const hostile = [
+      ...["http://fcm.googleapis.com/x", "https://127.0.0.1/", "https://[::1]/", "https://2130706433/", "https://localhost/"],
+      ...["https://169.254.169.254/", "https://fcm.googleapis.com:7481/", "https://fcm.googleapis.com@evil.example/"],
+      ...["https://evil.example\\@fcm.googleapis.com/", "https://fcm.googleapis.com.evil.example/", "file:///etc/passwd"],
+      ...["https://evil.example/#.push.apple.com", "https://evilpush.apple.com/", "https://storage.googleapis.com/x"],
+      ...["https://user@fcm.googleapis.com/", `https://fcm.googleapis.com/${"a".repeat(2_048)}`, ""],
+    ];
+    const honest = [
+      ...["https://fcm.googleapis.com/fcm/send/a", "https://updates.push.services.mozilla.com/wpush/v2/a"],
+      ...["https://web.push.apple.com/a", "https://wns2-par02p.notify.windows.com/w/?token=a"],
+    ];
+    expect([...hostile, ...honest].filter(isPushEndpoint)).to.deep.equal(honest);
+  });
+});
+
+for (const kind of ["SQLite", "PostgreSQL"]) {
+  describe(`Web Push with ${kind}`, () => {
+    let server: LocalPostgres | undefined;
+    let engine: SqlEngine<PushTables>;
+    let store: PushStore;
+    let elapsedMs: number;
+    const clock = { now: () => 1_000 * NOW, monotonic: () => elapsedMs };
+
+    before(async () => {
+      server = kind === "SQLite" ? undefined : await startPostgres();
+      const sqlite = join(temporaryFolder("push-"), "push.sqlite");
+      engine = openEngine(server ? { postgres: await server.createDatabase("push") } : { sqlite }, () => undefined);
+    });
+    after(async () => {
+      await engine.close();
+      await server?.stop();
+    });
+    beforeEach(async () => {
+      [store, elapsedMs] = [await PushStore.open(engine, generateVAPIDKeys()), 0];
+      await store.sweep(2 * NOW);
+    });
+
+    describe("subscriptions", () => {
+      const [key, gameKey, oldKey] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
+      const keyOf = ({ address }: BaseWallet, gameId: bigint, expiry: number) => ({ address: address.toLowerCase(), gameId, expiry: BigInt(expiry) });
+      const keys = [keyOf(key, 0n, NOW + 1), keyOf(gameKey, 7n, NOW + 1), keyOf(oldKey, 0n, NOW)];
+
+      async function post(path: string, payload: object): Promise<string> {
+        const app = createHttpApi([], log);
+        const account = async (index: number) => (index === 1 ? { owner: ADA, keys } : undefined);
+        const api = { account, session: async () => undefined };
+        addPushRoutes(app, { store, clock, apiFor: () => api, turns: { watch: async () => undefined } });
+        return (await app.inject({ method: "POST", url: `/push/${path}`, payload })).json().error ?? "OK";
+      }
+      function signed(subscription: PushTarget, signer = key, changes = {}, site = store.keys.publicKey) {
+        const request = { subscription, account: 1, expiresAt: NOW + 60, ...changes };
+        const { compactSerialized } = Signature.from(signer.signMessageSync(subscriptionMessage(site, request)));
+        return { ...request, signature: compactSerialized };
+      }
+
+      it("need a current signature for this site, by a key for all games [PUSH-2]", async () => {
+        const [{ target }, other] = [new PushDevice(), new PushDevice().target];
+        const refused = {
+          FORGED: [
+            ...[gameKey, oldKey, Wallet.createRandom()].map((signer) => signed(target, signer)),
+            signed(target, key, { account: 2 }),
+            signed(target, key, {}, generateVAPIDKeys().publicKey),
+            { ...signed(target), subscription: other },
+            { ...signed(target), subscription: { ...target, keys: other.keys } },
+          ],
+          EXPIRED: [NOW, NOW + 3_600].map((expiresAt) => signed(target, key, { expiresAt })),
+          BAD_REQUEST: [
+            signed({ ...target, endpoint: "https://127.0.0.1/" }),
+            signed({ ...target, keys: { ...target.keys, p256dh: `B${"A".repeat(86)}` } }),
+            signed({ ...target, keys: { ...target.keys, auth: "short" } }),
+          ],
+        };
+        for (const [code, requests] of Object.entries(refused))
+          for (const request of requests) expect(await post("subscribe", request)).to.equal(code);
+        expect(await store.subscriptionsOf([ADA])).to.deep.equal([]);
+        expect(await post("subscribe", signed(target))).to.equal("OK");
+        expect(await store.subscriptionsOf([ADA])).to.deep.equal([target]);
+        expect(await post("unsubscribe", { endpoint: target.endpoint })).to.equal("OK");
+        expect(await store.subscriptionsOf([ADA])).to.deep.equal([]);
+      });
+
+      it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
+        const [last, ...earlier] = [new PushDevice().target, ...Array.from({ length: 6 }, () => new PushDevice().target)];
+        for (const [at, target] of [...earlier, last].entries()) await store.subscribe(ADA, target, NOW + at);
+        expect(await store.subscriptionsOf([ADA])).to.have.deep.members([...earlier.slice(2), last]);
+        await store.subscribe(BOB, last, NOW + 10);
+        await store.sweep(NOW + 9 + PUSH_LIMITS.subscriptionSeconds);
+        expect([await store.subscriptionsOf([ADA]), await store.subscriptionsOf([BOB])]).to.deep.equal([[], [last]]);
+      });
+    });
+
+    describe("a notification", () => {
+      const notification: Notification = { occasion: "1", owner: ADA, message: { kind: "move", id: "7-a" }, seconds: 50 };
+      let sent: { readonly url: string; readonly upload: Upload | undefined }[];
+      beforeEach(() => (sent = []));
+      function send(status: number | Error, occasion = "1") {
+        const request = async (url: URL, _signal: AbortSignal, upload?: Upload) => {
+          sent.push({ url: url.href, upload });
+          if (status instanceof Error) throw status;
+          return { status, body: Readable.from([]) };
+        };
+        const deps = { store, subject: "https://play.example", clock, log, request };
+        return sendNotification(deps, { ...notification, occasion }, signal);
+      }
+
+      it("is encrypted for the device, signed by the site, and sent once by all processes [PUSH-3]", async () => {
+        const device = new PushDevice();
+        await store.subscribe(ADA, device.target, NOW);
+        await Promise.all([send(201), send(201)]);
+        expect(sent.map(({ url }) => url)).to.deep.equal([device.target.endpoint]);
+        const { headers = {}, body = Buffer.of() } = sent[0]?.upload ?? {};
+        expect(JSON.parse(device.decrypt(body))).to.deep.equal(notification.message);
+        expect(headers).to.include({ TTL: 50, "Content-Encoding": "aes128gcm" });
+        const [, signedPart = "", claims = "", signature = ""] = /t=([^.]+\.([^.]+))\.([^,]+)/.exec(`${headers.Authorization}`) ?? [];
+        const point = Buffer.from((await PushStore.open(engine, generateVAPIDKeys())).keys.publicKey, "base64url");
+        const [x, y] = [point.toString("base64url", 1, 33), point.toString("base64url", 33)];
+        const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });
+        const signer = { key, dsaEncoding: "ieee-p1363" } as const;
+        expect(verify("sha256", Buffer.from(signedPart), signer, Buffer.from(signature, "base64url"))).to.equal(true);
+        expect(JSON.parse(Buffer.from(claims, "base64url").toString()).aud).to.equal("https://fcm.googleapis.com");
+      });
+
+      it("ends a subscription only if the push service says that it is gone", async () => {
+        for (const [status, remaining] of [[500, 1], [429, 1], [new Error("reset"), 1], [404, 0], [410, 0]] as const) {
+          await store.subscribe(BOB, new PushDevice().target, NOW);
+          await store.subscribe(ADA, { ...new PushDevice().target, endpoint: "https://web.push.apple.com/a" }, NOW);
+          await send(status, `${status}`);
+          expect(await store.subscriptionsOf([ADA]), `${status}`).to.have.length(remaining);
+        }
+      });
+
+      it("is never sent to a stored endpoint that is not a vendor's [PUSH-1]", async () => {
+        await store.subscribe(ADA, { ...new PushDevice().target, endpoint: "https://evil.example/" }, NOW);
+        await send(201);
+        expect([sent, await store.subscriptionsOf([ADA])]).to.deep.equal([[], []]);
+      });
+    });
+
+    describe("a watched table", () => {
+      let rules: Rules;
+      let current: L2Session | undefined | Error;
+      let notified: Notification[];
+      let turns: TurnWatcher;
+
+      async function sessionAfter(cells: readonly number[]): Promise<L2Session | undefined> {
+        let state = await rules.start(new Uint8Array(), 2n);
+        for (const [at, cell] of cells.entries()) state = state && (await rules.play(state, BigInt(at % 2), Uint8Array.of(cell)));
+        const seat = (owner: string, player: number) => ({ player, owner, balance: 2, account: 1, key: "0x", slot: 0, nonce: `${cells.length}` });
+        return parseSession({
+          ...{ index: 7, phase: "running", opening: "10", stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 600 },
+          ...{ deadline: `${NOW + 45}`, endsBy: "0", startBy: "0", extensions: 0, guests: [], items: [] },
+          game: GAME_LEAF,
+          ...{ state: hexlify(state ?? "0x"), players: [ADA, BOB].map(seat) },
+        });
+      }
+      async function stepAfter(milliseconds: number): Promise<string[]> {
+        elapsedMs += milliseconds;
+        await turns.step();
+        return notified.splice(0).map(({ owner, message, seconds }) => `${owner} ${message.id} ${seconds}`);
+      }
+
+      before(async () => (rules = await rulesOfCode(SAMPLE_RULES.TicTacToe)));
+      beforeEach(async () => {
+        notified = [];
+        const api = { session: async () => (current instanceof Error ? Promise.reject(current) : current) };
+        turns = new TurnWatcher({ store, api, clock, log, rulesOf: async () => rules, notify: (each) => notified.push(each) });
+        await turns.watch(await sessionAfter([]));
+        expect(turns.topics.size, "tables without a subscriber").to.equal(0);
+        await store.subscribe(ADA, new PushDevice().target, NOW);
+        await turns.watch(await sessionAfter([]));
+      });
+
+      it("notifies only the player to move, and only after a pause", async () => {
+        turns.changed(["table:7"]);
+        expect(await stepAfter(PATIENCE_MS - 1)).to.deep.equal([]);
+        current = await sessionAfter([4]);
+        turns.changed(["table:7"]);
+        expect(await stepAfter(PATIENCE_MS - 1)).to.deep.equal([]);
+        expect(await stepAfter(1)).to.deep.equal([`${BOB} 7-a 45`]);
+        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+      });
+
+      it("is read again after a failure, is silent once the game is over, and is forgotten when it ends", async () => {
+        current = new Error("the sequencer is down");
+        turns.changed(["table:7"]);
+        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+        current = await sessionAfter([]);
+        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([`${ADA} 7-a 45`]);
+        for (const ending of [await sessionAfter([0, 3, 1, 4, 2]), undefined]) {
+          current = ending;
+          turns.changed(["table:7"]);
+          expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+        }
+        expect(await store.watched(10)).to.deep.equal([]);
+      });
+
+      it("with a wager is never displaced by free tables", async () => {
+        await store.watch(8, true, NOW + 1_000_000);
+        expect(await store.watched(1)).to.deep.equal([8]);
+      });
+    });
+  });
+}
