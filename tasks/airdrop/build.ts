@@ -1,24 +1,29 @@
 import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { airdropFile, parseAirdropList, writeAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
+import { airdropFile, writeAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
 import { fileAt } from "../parseValues";
 import { TaskError } from "../taskError";
+import { parseRecipientList } from "./recipientList";
 
 interface BuildArgs {
   readonly csv: string;
   readonly out: string;
+  readonly unit: string;
   readonly quiet?: boolean;
 }
 
 const MAX_LINES = 20;
 
 task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV file. The output is deterministic")
-  .addParam("csv", `Path of the CSV file, with one "account,amount" line per account and amounts in COS`)
+  .addParam("csv", `Path of the CSV file, with one "account,amount" line per account`)
+  .addOptionalParam("unit", `Unit of the amounts: "cos" or "wei"`, "cos")
   .addParam("out", "Path of the JSON file to write, which contains the root, the total and the proofs")
   .addFlag("quiet", "Print only errors")
   .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
-    const list = parseAirdropList(String(await fileAt("csv", args.csv)));
+    const unit = args.unit.toLowerCase();
+    if (unit !== "cos" && unit !== "wei") throw new TaskError(`--unit ${args.unit}: expected "cos" or "wei".`);
+    const list = parseRecipientList(await fileAt("csv", args.csv), unit);
     if ("bad" in list) {
       const shown = list.bad.slice(0, MAX_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
       const more = list.bad.length > MAX_LINES ? [`  and ${list.bad.length - MAX_LINES} more`] : [];

@@ -69,10 +69,13 @@ function open({ files, start, end }: AirdropFixture, change: Readonly<Record<str
   return run(files, "airdrop:open", { tree: files.tree, start: `${start}`, end: `${end}`, ...change });
 }
 
-async function build(text: string): Promise<{ readonly file: AirdropFile; readonly bytes: string }> {
+async function build(
+  text: string | Buffer,
+  unit = "cos",
+): Promise<{ readonly file: AirdropFile; readonly bytes: string }> {
   const files = await folder();
   await writeFile(files.csv, text);
-  const file = await run<AirdropFile>(files, "airdrop:build", { csv: files.csv, out: files.tree });
+  const file = await run<AirdropFile>(files, "airdrop:build", { csv: files.csv, out: files.tree, unit });
   return { file, bytes: await readFile(files.tree, "utf8") };
 }
 
@@ -98,6 +101,36 @@ describe("airdrop tasks", () => {
       expect(JSON.parse(bytes)).to.deep.equal(file);
     });
 
+    it("reads lists as spreadsheets and block explorers export them", async () => {
+      const { bytes } = await build(`${ALICE},5\n${BOB},6`);
+      for (const same of [
+        `address,amount\n"${ALICE}","5"\n\n"${BOB}","6"\n\n`,
+        `Wallet;Tokens\r${ALICE};5\r${BOB};6\r;\r`,
+        `"Balance","HolderAddress","Note"\n5,${ALICE},"one; two, three"\n6,${BOB},`,
+        `地址,数量\n${ALICE},5\n${BOB},6`,
+        Buffer.from(`\uFEFF${ALICE}\t5\r\n${BOB}\t6\r\n`, "utf16le"),
+      ]) {
+        expect((await build(same)).bytes, `${same}`).to.equal(bytes);
+      }
+      expect((await build(`${ALICE},${parseEther("5")}\n${BOB},${parseEther("6")}`, "wei")).bytes).to.equal(bytes);
+    });
+
+    it("never guesses what an ambiguous list means", async () => {
+      for (const [text, advice, unit] of [
+        [`${ALICE},${parseEther("5")}`, "--unit wei"],
+        [`${ALICE},1.5`, "whole number of wei", "wei"],
+        [`${ALICE},1`, "--unit gwei", "gwei"],
+        [`${ALICE};12,5`, "no separators"],
+        [`${ALICE},1,000`, "expected 2 columns"],
+        [`${ALICE},1E+21`, "format the column as text"],
+        [`address,balance,amount\n${ALICE},1,2`, "expected 2 columns"],
+        [`ox${ALICE.slice(2)},1\n${BOB},1`, "line 1: "],
+        [`${ALICE},1\n"${BOB},1`, "line 2: the file is not valid CSV"],
+      ] as const) {
+        expect(await errorMessageOf(build(text, unit))).to.contain(advice);
+      }
+    });
+
     it("names every line that is wrong, and builds nothing", async () => {
       const files = await folder();
       const swapped = ALICE.replace("f39F", "F39f");
@@ -106,7 +139,7 @@ describe("airdrop tasks", () => {
         `${ALICE},1`,
         `${BOB}`,
         `${BOB},1,2`,
-        "",
+        `${BOB},"1,000"`,
         "0x1234,1",
         `${swapped},1`,
         `0x${"0".repeat(40)},1`,
