@@ -87,10 +87,14 @@ export const visitData = (key: string, { chainId, assets, until }: Omit<Voucher,
   message: { relayKey: `0x${key}`, until },
 });
 
-export const cardSchema = z.object({ voucher: voucherSchema, wears: z.optional(itemSchema) });
+export const cardSchema = z.object({
+  alias: z.optional(z.string().check(z.regex(/^[0-9a-f]{4}$/))),
+  voucher: z.optional(voucherSchema),
+  wears: z.optional(itemSchema),
+});
 /**
- * The identity that a visitor presents to others in the virtual world. It consists of a voucher for their account and,
- * optionally, the item that they wear.
+ * The identity that a visitor presents to others in the virtual world. It can have an alias, a voucher for their
+ * account, and the item that they wear. An alias is four hex digits that anyone can choose, so it proves nothing.
  */
 export type Card = z.output<typeof cardSchema>;
 

@@ -57,15 +57,14 @@ const PIECE_BYTES = 256 * 1024;
 const PIECE_CHUNKS = 1_024;
 
 /**
- * Sends a GET request, or a POST request if `json` is given. This is used instead of Node's `fetch`, which takes
+ * Sends a GET request, or a POST request if `upload` is given. A string is sent as JSON. This is used instead of Node's `fetch`, which takes
  * several times as much CPU, because a relayer polls continuously.
  *
  * Credentials in the URL are sent as basic authentication, and redirects are not followed. Remote hosts are reached
  * through the proxy configured in the environment, if any (see `proxyFor`). Aborting `signal` also stops reading the
  * body.
  */
-export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
-  const upload = json === undefined ? undefined : { headers: { "content-type": "application/json" }, body: Buffer.from(json) };
+export function httpRequest(url: URL, signal: AbortSignal, upload?: Upload | string): Promise<HttpResponse> {
   return send(ANYWHERE, url, signal, upload);
 }
 
@@ -73,13 +72,19 @@ export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promi
  * Like {@link httpRequest}, but for an untrusted URL. Rejects with `PrivateIpError` unless the URL leads to the public
  * internet. An outbound proxy resolves host names itself, so the proxy must block private addresses.
  */
-export async function publicRequest(url: URL, signal: AbortSignal, upload?: Upload): Promise<HttpResponse> {
+export async function publicRequest(url: URL, signal: AbortSignal, upload?: Upload | string): Promise<HttpResponse> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
   if (isIP(host) !== 0 && !isPublicIp(host)) throw new PrivateIpError(host);
   return send(PUBLIC, url, signal, upload);
 }
 
-function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, upload?: Upload): Promise<HttpResponse> {
+function send(
+  { plain, secure }: typeof ANYWHERE,
+  url: URL,
+  signal: AbortSignal,
+  given?: Upload | string,
+): Promise<HttpResponse> {
+  const upload = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
   const { request, agent } = url.protocol === "https:" ? secure : plain;
   const isLocal = LOOPBACK.test(url.hostname);
   // Some providers' firewalls reject requests without a user agent. A site's services use their process title.

@@ -13,6 +13,8 @@ const LATER_MS = 1_000;
 export interface Visitor {
   readonly key: string;
   readonly pose: Pose;
+  /** The four hex digits that the visitor goes by. Anyone can choose any alias. */
+  readonly alias?: string;
   /**
    * The visitor's account address in lowercase. It is set only if that account has signed a valid voucher for the
    * visitor's key.
@@ -64,20 +66,20 @@ export class Sight {
     this.onNear(
       Array.from(this.seen.values(), (visitor) => {
         const { key, pose, card } = visitor;
-        if (card === null || this.verdicts.get(claimOf(visitor)) !== true) return { key, pose };
-        const { voucher, wears } = card;
-        if (1_000 * voucher.until <= Date.now()) return { key, pose };
-        return { key, pose, account: voucher.account.toLowerCase(), ...(wears !== undefined && { wears }) };
+        const { alias, voucher, wears } = card ?? {};
+        const seen = { key, pose, ...(alias && { alias }) };
+        if (!voucher || !this.verdicts.get(claimOf(visitor)) || 1_000 * voucher.until <= Date.now()) return seen;
+        return { ...seen, account: voucher.account.toLowerCase(), ...(wears !== undefined && { wears }) };
       }),
     );
   }
 
   /** Verifies the vouchers that have not been checked yet, yielding to the event loop after each one. */
   private async check(): Promise<void> {
-    const next = () => [...this.seen.values()].find((each) => each.card && !this.verdicts.has(claimOf(each)));
+    const next = () => [...this.seen.values()].find((each) => each.card?.voucher && !this.verdicts.has(claimOf(each)));
     this.isChecking = true;
     try {
-      for (let visitor = next(); visitor?.card; visitor = next()) {
+      for (let visitor = next(); visitor?.card?.voucher; visitor = next()) {
         const isAllowed = this.mayCheck();
         if (isAllowed) {
           if (this.verdicts.size >= MAX_VERDICTS) this.verdicts.clear();

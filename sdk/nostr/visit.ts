@@ -21,6 +21,8 @@ const [ATTEMPTS, PAUSE_MS] = [20, 500];
 const MAX_HEARD = 50_000;
 
 export interface VisitHandlers extends Pick<LinkHandlers, "connect" | "server"> {
+  /** Four hex digits by which other visitors can recognize this one on later visits. */
+  readonly alias?: string;
   /** Called with the full list of nearby visitors whenever any of them changes. */
   onNear(visitors: readonly Visitor[]): void;
   /** Called with each chat message from a nearby visitor. */
@@ -166,7 +168,9 @@ export class Visit {
     clearTimeout(this.throttle);
     this.throttle = undefined;
     if (!this.link.isConnected) return;
-    const card = (this.shown && cardSchema.safeParse({ voucher: this.voucher, ...this.shown }).data) ?? null;
+    const [{ alias }, { shown, voucher }] = [this.handlers, this];
+    const own = shown && voucher ? { alias, voucher, ...shown } : alias && { alias };
+    const card = cardSchema.safeParse(own).data ?? null;
     const [poseText, cardText] = [this.pose?.join(), JSON.stringify(card)];
     if (poseText === this.sentPose && cardText === this.sentCard) return;
     if (cardText !== this.sentCard) this.link.send("SHOW", card);

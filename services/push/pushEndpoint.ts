@@ -1,5 +1,6 @@
 /** The push services of Chrome, Firefox, Safari and Edge. Other Chromium browsers use Chrome's. */
-const VENDOR_HOSTS = /^(fcm\.googleapis\.com|updates\.push\.services\.mozilla\.com|([a-z0-9-]+\.)+(push\.apple\.com|notify\.windows\.com))$/;
+const VENDOR_HOSTS =
+  /^(fcm\.googleapis\.com|updates\.push\.services\.mozilla\.com|([a-z0-9-]+\.)+(push\.apple\.com|notify\.windows\.com))$/;
 const MAX_LENGTH = 2_048;
 
 /**

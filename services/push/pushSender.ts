@@ -3,7 +3,7 @@ import { generateRequestDetails } from "web-push";
 import type { PushMessage, PushTarget } from "../../protocol/api/push";
 import { within } from "../../runtime/async/abort";
 import { describeError } from "../../runtime/errors";
-import { publicRequest } from "../../runtime/http/httpRequest";
+import { publicRequest, type HttpResponse, type Upload } from "../../runtime/http/httpRequest";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { isPushEndpoint } from "./pushEndpoint";
@@ -32,14 +32,18 @@ export interface SenderDeps {
   readonly subject: string;
   readonly clock: Pick<Clock, "now">;
   readonly log: Log;
-  readonly request?: typeof publicRequest | undefined;
+  readonly request?: ((url: URL, signal: AbortSignal, upload: Upload) => Promise<HttpResponse>) | undefined;
 }
 
 /**
  * Encrypts a message (RFC 8291) and sends it to each of an owner's devices. Delivery is not guaranteed. A failure is
  * logged and not retried, because nothing in a game depends on a notification.
  */
-export async function sendNotification(deps: SenderDeps, notification: Notification, signal: AbortSignal): Promise<void> {
+export async function sendNotification(
+  deps: SenderDeps,
+  notification: Notification,
+  signal: AbortSignal,
+): Promise<void> {
   const { store, clock, log } = deps;
   const targets = await store.subscriptionsOf([notification.owner]);
   const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;

@@ -76,8 +76,14 @@ export class PushStore {
       .onConflict((conflict) => conflict.column("endpoint").doUpdateSet(row))
       .execute();
     const others = (query: Kysely<PushTables>) =>
-      query.selectFrom("push_subscriptions").select("endpoint").where("owner", "=", owner).where("endpoint", "!=", endpoint);
-    const newest = others(this.db).orderBy("expires_at", "desc").limit(PUSH_LIMITS.perOwner - 1);
+      query
+        .selectFrom("push_subscriptions")
+        .select("endpoint")
+        .where("owner", "=", owner)
+        .where("endpoint", "!=", endpoint);
+    const newest = others(this.db)
+      .orderBy("expires_at", "desc")
+      .limit(PUSH_LIMITS.perOwner - 1);
     await this.db
       .deleteFrom("push_subscriptions")
       .where("endpoint", "in", others(this.db))
@@ -133,6 +139,8 @@ export class PushStore {
     for (const table of ["push_subscriptions", "push_tables", "push_sent"] as const)
       await this.db.deleteFrom(table).where("expires_at", "<=", BigInt(now)).execute();
     await sql`delete from push_subscriptions where expires_at <= (
-      select expires_at from push_subscriptions order by expires_at desc limit 1 offset ${sql.lit(PUSH_LIMITS.total)})`.execute(this.db);
+      select expires_at from push_subscriptions order by expires_at desc limit 1 offset ${sql.lit(PUSH_LIMITS.total)})`.execute(
+      this.db,
+    );
   }
 }

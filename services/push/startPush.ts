@@ -62,7 +62,7 @@ export async function startPush(
     const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
     const notify = (notification: Notification): void =>
       void sendNotification({ store, subject, clock, log, request }, notification, closing.signal).catch(onError);
-    const api = new SequencerApi(config.sequencer);
+    const api = new SequencerApi(config.sequencer, fetch);
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
     const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
     closables.unshift({ name: "feed", close: async () => feed.close() });
@@ -74,7 +74,11 @@ export async function startPush(
     const every =
       (milliseconds: number, step: () => Promise<void>): Work =>
       (signal) =>
-        repeat(() => step().then(() => clock.sleep(milliseconds, signal)), { clock, maxBackoffMs: 10_000, onError }, signal);
+        repeat(
+          () => step().then(() => clock.sleep(milliseconds, signal)),
+          { clock, maxBackoffMs: 10_000, onError },
+          signal,
+        );
     const parts = [
       every(RELOAD_MS, () => turns.reload()),
       every(SWEEP_MS, () => store.sweep(Math.floor(clock.now() / 1_000))),
@@ -96,9 +100,10 @@ function rulesAt(origin: string): (gameId: bigint) => Promise<Rules | undefined>
   const cache = new LRUCache<bigint, Rules>({
     max: CACHED_RULES,
     fetchMethod: (gameId) =>
-      ask<GameWithRules>({ origin }, `/games/${gameId}`).then(
+      ask<GameWithRules>({ origin, fetcher: fetch }, `/games/${gameId}`).then(
         ({ code, callGas }) => rulesOfCode(code, callGas),
-        (error: ServerError) => (error.code === "SERVER_UNAVAILABLE" || error.code === "RATE_LIMITED" ? Promise.reject(error) : undefined),
+        (error: ServerError) =>
+          error.code === "SERVER_UNAVAILABLE" || error.code === "RATE_LIMITED" ? Promise.reject(error) : undefined,
       ),
   });
   return (gameId) => cache.fetch(gameId);

@@ -136,8 +136,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const paths = JSON.parse(readFileSync(join(appDirectory, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
     app.get(path, async (_request, reply) => show(reply, "index.html"));
-  for (const file of ROOT_FILES)
-    app.get(`/${file}`, async (_request, reply) => show(reply, file));
+  for (const file of ROOT_FILES) app.get(`/${file}`, async (_request, reply) => show(reply, file));
   app.get(`/${WORLD_FILE}`, async (_request, reply) =>
     show(reply.header("content-disposition", "attachment"), WORLD_FILE),
   );

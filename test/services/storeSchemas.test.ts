@@ -29,7 +29,8 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   identity_schema_version: (at) => using(at, openIdentity),
   keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
-  push_schema_version: (at) => using<PushTables>(at, (engine) => PushStore.open(engine, { publicKey: "", privateKey: "" })),
+  push_schema_version: (at) =>
+    using(at, (engine: SqlEngine<PushTables>) => PushStore.open(engine, { publicKey: "", privateKey: "" })),
   indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),
 };
 

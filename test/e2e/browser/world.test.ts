@@ -73,7 +73,7 @@ describe("The world", () => {
     ] as const) {
       await ada.goto("/world/publish");
       await ada.getByLabel("Kind").selectOption(kind);
-      if (kind === "model") await ada.getByLabel("GLB file").setInputFiles(glb(TREASURE));
+      if (kind === "model") await ada.getByLabel(/^Model \(/).setInputFiles(glb(TREASURE));
       if (kind === "model") await ada.getByAltText("Model preview").waitFor();
       await ada.getByLabel("Name").fill(name);
       await ada.getByLabel("Price in COS").fill("7");
@@ -114,7 +114,7 @@ describe("The world", () => {
   it("shows one visitor's new building to the other, who buys its ticket and enters [WORLD-9]", async () => {
     await act(button(ada, "Claim this parcel"));
     await button(ada, "Build").click();
-    await ada.getByLabel("Import GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
+    await ada.getByLabel("Import model").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
     await see(ada, "more than 8,000 m² of surface");
     const piece = ada.getByRole("combobox", { name: "Selected object" });
     for (const [name, option] of [

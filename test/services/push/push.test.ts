@@ -25,16 +25,36 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const NOW = 1_800_000_000;
 const [ADA, BOB] = [`0x${"a".repeat(40)}`, `0x${"b".repeat(40)}`];
-const GAME_LEAF = { index: 3, kind: "Game", gameId: "1", asset: 0, rakeBps: 0, rules: ADA, callGas: 25_000, fees: "0", retired: 0 };
+const GAME_LEAF = {
+  index: 3,
+  kind: "Game",
+  gameId: "1",
+  asset: 0,
+  rakeBps: 0,
+  rules: ADA,
+  callGas: 25_000,
+  fees: "0",
+  retired: 0,
+};
 const log = createLog({ operator: "push", level: "error" }, process.stderr);
 const { signal } = new AbortController();
 
 describe("A push endpoint", () => {
   it("must belong to a browser vendor [PUSH-1]", () => {
     const hostile = [
-      ...["http://fcm.googleapis.com/x", "https://127.0.0.1/", "https://[::1]/", "https://2130706433/", "https://localhost/"],
+      ...[
+        "http://fcm.googleapis.com/x",
+        "https://127.0.0.1/",
+        "https://[::1]/",
+        "https://2130706433/",
+        "https://localhost/",
+      ],
       ...["https://169.254.169.254/", "https://fcm.googleapis.com:7481/", "https://fcm.googleapis.com@evil.example/"],
-      ...["https://evil.example\\@fcm.googleapis.com/", "https://fcm.googleapis.com.evil.example/", "file:///etc/passwd"],
+      ...[
+        "https://evil.example\\@fcm.googleapis.com/",
+        "https://fcm.googleapis.com.evil.example/",
+        "file:///etc/passwd",
+      ],
       ...["https://evil.example/#.push.apple.com", "https://evilpush.apple.com/", "https://storage.googleapis.com/x"],
       ...["https://user@fcm.googleapis.com/", `https://fcm.googleapis.com/${"a".repeat(2_048)}`, ""],
     ];
@@ -70,7 +90,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
     describe("subscriptions", () => {
       const [key, gameKey, oldKey] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
-      const keyOf = ({ address }: BaseWallet, gameId: bigint, expiry: number) => ({ address: address.toLowerCase(), gameId, expiry: BigInt(expiry) });
+      const keyOf = ({ address }: BaseWallet, gameId: bigint, expiry: number) => ({
+        address: address.toLowerCase(),
+        gameId,
+        expiry: BigInt(expiry),
+      });
       const keys = [keyOf(key, 0n, NOW + 1), keyOf(gameKey, 7n, NOW + 1), keyOf(oldKey, 0n, NOW)];
 
       async function post(path: string, payload: object): Promise<string> {
@@ -113,7 +137,10 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
 
       it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
-        const [last, ...earlier] = [new PushDevice().target, ...Array.from({ length: 6 }, () => new PushDevice().target)];
+        const [last, ...earlier] = [
+          new PushDevice().target,
+          ...Array.from({ length: 6 }, () => new PushDevice().target),
+        ];
         for (const [at, target] of [...earlier, last].entries()) await store.subscribe(ADA, target, NOW + at);
         expect(await store.subscriptionsOf([ADA])).to.have.deep.members([...earlier.slice(2), last]);
         await store.subscribe(BOB, last, NOW + 10);
@@ -123,7 +150,12 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     });
 
     describe("a notification", () => {
-      const notification: Notification = { occasion: "1", owner: ADA, message: { kind: "move", id: "7-a" }, seconds: 50 };
+      const notification: Notification = {
+        occasion: "1",
+        owner: ADA,
+        message: { kind: "move", id: "7-a" },
+        seconds: 50,
+      };
       let sent: { readonly url: string; readonly upload: Upload | undefined }[];
       beforeEach(() => (sent = []));
       function send(status: number | Error, occasion = "1") {
@@ -144,7 +176,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const { headers = {}, body = Buffer.of() } = sent[0]?.upload ?? {};
         expect(JSON.parse(device.decrypt(body))).to.deep.equal(notification.message);
         expect(headers).to.include({ TTL: 50, "Content-Encoding": "aes128gcm" });
-        const [, signedPart = "", claims = "", signature = ""] = /t=([^.]+\.([^.]+))\.([^,]+)/.exec(`${headers.Authorization}`) ?? [];
+        const [, signedPart = "", claims = "", signature = ""] =
+          /t=([^.]+\.([^.]+))\.([^,]+)/.exec(`${headers.Authorization}`) ?? [];
         const point = Buffer.from((await PushStore.open(engine, generateVAPIDKeys())).keys.publicKey, "base64url");
         const [x, y] = [point.toString("base64url", 1, 33), point.toString("base64url", 33)];
         const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });
@@ -154,7 +187,13 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
 
       it("ends a subscription only if the push service says that it is gone", async () => {
-        for (const [status, remaining] of [[500, 1], [429, 1], [new Error("reset"), 1], [404, 0], [410, 0]] as const) {
+        for (const [status, remaining] of [
+          [500, 1],
+          [429, 1],
+          [new Error("reset"), 1],
+          [404, 0],
+          [410, 0],
+        ] as const) {
           await store.subscribe(BOB, new PushDevice().target, NOW);
           await store.subscribe(ADA, { ...new PushDevice().target, endpoint: "https://web.push.apple.com/a" }, NOW);
           await send(status, `${status}`);
@@ -177,8 +216,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       async function sessionAfter(cells: readonly number[]): Promise<L2Session | undefined> {
         let state = await rules.start(new Uint8Array(), 2n);
-        for (const [at, cell] of cells.entries()) state = state && (await rules.play(state, BigInt(at % 2), Uint8Array.of(cell)));
-        const seat = (owner: string, player: number) => ({ player, owner, balance: 2, account: 1, key: "0x", slot: 0, nonce: `${cells.length}` });
+        for (const [at, cell] of cells.entries())
+          state = state && (await rules.play(state, BigInt(at % 2), Uint8Array.of(cell)));
+        const seat = (owner: string, player: number) => ({
+          player,
+          owner,
+          balance: 2,
+          account: 1,
+          key: "0x",
+          slot: 0,
+          nonce: `${cells.length}`,
+        });
         return parseSession({
           ...{ index: 7, phase: "running", opening: "10", stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 600 },
           ...{ deadline: `${NOW + 45}`, endsBy: "0", startBy: "0", extensions: 0, guests: [], items: [] },
@@ -196,7 +244,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       beforeEach(async () => {
         notified = [];
         const api = { session: async () => (current instanceof Error ? Promise.reject(current) : current) };
-        turns = new TurnWatcher({ store, api, clock, log, rulesOf: async () => rules, notify: (each) => notified.push(each) });
+        turns = new TurnWatcher({
+          store,
+          api,
+          clock,
+          log,
+          rulesOf: async () => rules,
+          notify: (each) => notified.push(each),
+        });
         await turns.watch(await sessionAfter([]));
         expect(turns.topics.size, "tables without a subscriber").to.equal(0);
         await store.subscribe(ADA, new PushDevice().target, NOW);

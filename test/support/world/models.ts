@@ -50,7 +50,10 @@ export function stack({ count = 1, size = 1, image = Buffer.alloc(0), json }: St
       buffers: [{ byteLength: points.byteLength + image.length }],
     },
     accessors: [{ bufferView: 0, componentType: 5126, count: 3 * count, type: "VEC3", min: [0, 0, 0], max: [1, 1, 1] }],
-    bufferViews: [{ byteLength: points.byteLength }, { byteOffset: points.byteLength, byteLength: image.length }],
+    bufferViews: [
+      { buffer: 0, byteLength: points.byteLength },
+      { buffer: 0, byteOffset: points.byteLength, byteLength: image.length },
+    ],
     ...json,
   };
   return packGlb(JSON.stringify(whole), Buffer.concat([Buffer.from(points.buffer), image]));

@@ -2,14 +2,23 @@ import { useEffect } from "preact/hooks";
 import { Failure, useAction } from "../chain/useAction";
 import { t } from "../ui/language";
 import { UserFacingError } from "../ui/userFacingError";
-import { canNotify, currentSubscription, isSubscribed, turnOffNotifications, turnOnNotifications } from "./notifications";
+import {
+  canNotify,
+  currentSubscription,
+  isSubscribed,
+  turnOffNotifications,
+  turnOnNotifications,
+} from "./notifications";
 import { useStanding } from "./standing";
 
 /** Returns the account that this browser plays with. */
 async function requirePlayer() {
   const player = await (await import("./player")).knownPlayer();
   if (player !== undefined) return player;
-  throw new UserFacingError("NO_SESSION_KEY", t("Play an online game in this browser first. Then you can turn notifications on."));
+  throw new UserFacingError(
+    "NO_SESSION_KEY",
+    t("Play an online game in this browser first. Then you can turn notifications on."),
+  );
 }
 
 /** A button that turns this browser's push notifications on or off. */
@@ -19,7 +28,9 @@ export function NotificationSwitch() {
   if (!canNotify) {
     return (
       <p class="muted">
-        {t("This browser cannot notify you of your turn. On an iPhone or iPad, select Share, then Add to Home Screen, and open the app from there.")}
+        {t(
+          "This browser cannot notify you of your turn. On an iPhone or iPad, select Share, then Add to Home Screen, and open the app from there.",
+        )}
       </p>
     );
   }

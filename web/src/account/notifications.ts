@@ -46,7 +46,10 @@ async function subscribe(player: PlayerAccount): Promise<void> {
  * a click, because browsers show the prompt only then.
  * @param tables Leaf indexes of the tables at which the player already sits.
  */
-export async function turnOnNotifications(player: () => Promise<PlayerAccount>, tables: readonly number[]): Promise<void> {
+export async function turnOnNotifications(
+  player: () => Promise<PlayerAccount>,
+  tables: readonly number[],
+): Promise<void> {
   if ((await Notification.requestPermission()) !== "granted") {
     const advice = t("Notifications are blocked. Allow them in your browser’s settings for this site, and try again.");
     throw new UserFacingError("NOTIFICATIONS_BLOCKED", advice);

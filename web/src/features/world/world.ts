@@ -4,7 +4,7 @@ import type { Pose } from "../../../../protocol/nostr/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../../protocol/apps/world/scene";
 import type { Server } from "../../../../sdk/site/server";
 import { i18n, t } from "../../ui/language";
-import { askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
+import { ARRIVAL, askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
 import { ContentError } from "./models/contentError";
 import type { Talk } from "./talk/talk";
@@ -129,7 +129,7 @@ export class World {
   travel(cell: Cell): void {
     const town = this.town.peek();
     if (town) town.arriveAt(cell);
-    else this.onMove([cell.x * PITCH_METRES, 0, (cell.y + 0.45) * PITCH_METRES, 0]);
+    else this.onMove([cell.x * PITCH_METRES, 0, (cell.y + ARRIVAL) * PITCH_METRES, 0]);
   }
 
   setHidden(cell: Cell, isHidden: boolean): void {

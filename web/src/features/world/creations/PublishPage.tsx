@@ -9,10 +9,10 @@ import { CheckField, SelectField, TextField } from "../../../ui/fields";
 import { t } from "../../../ui/language";
 import { parseAmount } from "../../../ui/text";
 import { ActionForm, Failure, useAction } from "../../../chain/useAction";
+import { MODEL_FILES, importModel, type ImportedModel } from "../models/importModel";
 import { readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
 import { keepFiles, limitsOf, publishCreation, sendFiles, unsentOf } from "./publishCreation";
-import { chosenBytes } from "./creations";
 import { KINDS } from "./CreationsPage";
 
 const HINTS = {
@@ -62,20 +62,22 @@ function Form({ user }: AccountProps) {
   ];
   const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
   const [model, reading] = [
-    useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined),
+    useSignal<(ImportedModel & { picture: string | undefined }) | undefined>(undefined),
     useAction(),
   ];
   const [kind, { route }] = [chosen.value as UserCreation["kind"], useLocation()];
-  const choose = (file: File | undefined): void =>
+  const choose = (files: readonly File[]): void =>
     reading.run(async () => {
       model.value = undefined;
-      const bytes = file && (await chosenBytes(file, limitsOf(kind)));
-      model.value = bytes && { bytes, picture: await pictureOf(readModels([{ bytes }], limitsOf(kind))) };
+      const own = files.length === 0 ? undefined : await importModel(files, limitsOf(kind));
+      model.value = own && { ...own, picture: await pictureOf(readModels([own], limitsOf(kind))) };
     });
   const publish = async (): Promise<void> => {
     const [title, own] = [
       name.value.trim(),
-      kind === "ticket" ? undefined : (model.value ?? reject(t("Choose a GLB file."))),
+      kind === "ticket"
+        ? undefined
+        : (model.value ?? reject(t("Choose one GLB or glTF file, together with its images."))),
     ];
     if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
       reject(t("Enter a name of up to {name} characters and a description of up to {description}.", SCENE_LIMITS));
@@ -96,10 +98,16 @@ function Form({ user }: AccountProps) {
       </p>
       <div hidden={kind === "ticket"}>
         <label>
-          {t("GLB file")}
-          <input type="file" accept=".glb" onChange={({ currentTarget }) => choose(currentTarget.files?.[0])} />
+          {t("Model (GLB or glTF, with its images)")}
+          <input
+            type="file"
+            accept={MODEL_FILES}
+            multiple
+            onChange={({ currentTarget }) => choose([...(currentTarget.files ?? [])])}
+          />
         </label>
         <Failure problem={reading.problem} />
+        {model.value?.notice && <p role="status">{model.value.notice}</p>}
         {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Model preview")} />}
       </div>
       <TextField label={t("Name")} value={name} />

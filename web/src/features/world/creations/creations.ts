@@ -13,8 +13,6 @@ import { readItems } from "../../../account/items";
 import { useCachedQuery } from "../../../chain/queries";
 import { itemIdsOf } from "../../wallet/assets";
 import { assetsOf, worldOf } from "../contracts";
-import type { Limits } from "../models/readModels";
-import { ContentError } from "../models/contentError";
 
 /** A creation as reported by the indexer, together with its parsed metadata. */
 export interface ListedCreation extends IndexedCreation {
@@ -83,13 +81,4 @@ export function useOwnCreations(): readonly (ListedCreation & { readonly isHeld:
     }));
   };
   return useCachedQuery(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
-}
-
-/**
- * Reads a file that the user selected.
- * @throws ContentError if the file exceeds the size limit.
- */
-export async function chosenBytes(file: File, { BYTES }: Limits): Promise<Uint8Array> {
-  if (file.size > BYTES) throw new ContentError("BYTES", BYTES);
-  return new Uint8Array(await file.arrayBuffer());
 }

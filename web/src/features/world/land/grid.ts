@@ -4,6 +4,9 @@ import { CID } from "../../../../../protocol/files/cid";
 import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../../protocol/apps/world/scene";
 import { readAtMost } from "../../../../../sdk/files/fetchFile";
 
+/** How far south of a parcel's center a visitor arrives, as a fraction of the distance between two parcels. */
+export const ARRIVAL = 0.45;
+
 /** A parcel's coordinates. */
 export interface Cell {
   readonly x: number;

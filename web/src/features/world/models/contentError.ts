@@ -6,6 +6,7 @@ const REASONS = untranslated({
   EXTENSION: "A model requires a glTF extension. Export it without compression.",
   OUTSIDE_FILE: "A model refers to an external file. Export it with embedded images.",
   BYTES: "The models are larger than {most} bytes.",
+  JSON: "A model has more than {most} bytes of JSON.",
   TRIANGLES: "The models have more than {most} triangles.",
   NODES: "The models have more than {most} nodes and primitives.",
   AREA: "The models have more than {most} m² of surface.",

@@ -6,7 +6,7 @@ import { ContentError } from "./contentError";
  * URI or runs an extension.
  */
 
-const MAX_JSON_BYTES = 262_144;
+export const MAX_JSON_BYTES = 262_144;
 
 export interface Primitive {
   readonly attributes: Readonly<Partial<Record<"POSITION" | "NORMAL" | "COLOR_0" | "TEXCOORD_0", number>>>;
@@ -27,6 +27,7 @@ interface Gltf {
   })[];
   readonly meshes: readonly { readonly primitives: readonly Primitive[] }[];
   readonly materials: readonly {
+    readonly alphaMode?: string;
     readonly emissiveFactor?: readonly number[];
     readonly emissiveTexture?: object;
     readonly pbrMetallicRoughness?: { baseColorFactor?: readonly number[]; baseColorTexture?: { index: number } };
@@ -89,7 +90,8 @@ export class Glb {
   constructor(bytes: Uint8Array) {
     const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const length = header.getUint32(12, true);
-    if (header.getUint32(0, true) !== MAGIC || length > MAX_JSON_BYTES) throw new ContentError("NOT_GLB");
+    if (header.getUint32(0, true) !== MAGIC) throw new ContentError("NOT_GLB");
+    if (length > MAX_JSON_BYTES) throw new ContentError("JSON", MAX_JSON_BYTES);
     this.json = JSON.parse(new TextDecoder().decode(bytes.subarray(20, 20 + length))) as Gltf;
     this.binary = bytes.subarray(28 + length);
     const { extensionsRequired = [], buffers = [], images = [] } = this.json;

@@ -34,7 +34,7 @@ export const WEARABLE: Limits = {
 export const UNPLACED: Limits = { ...PARCEL, AREA: Infinity, box: boxOf(1e5, -1e5, 1e5) };
 
 /**
- * A group of triangles that share a texture and a lighting mode. Each vertex has three numbers in `position`, `normal`
+ * A group of triangles that share a texture, a lighting mode and an opacity. Each vertex has three numbers in `position`, `normal`
  * and `color`, and two in `uv`.
  */
 export interface Part<Numbers = Float32Array> extends Readonly<
@@ -43,6 +43,10 @@ export interface Part<Numbers = Float32Array> extends Readonly<
   readonly image: Uint8Array | undefined;
   /** True if the part is emissive, so that it is visible without lighting. */
   readonly glows: boolean;
+  /** `MASK` cuts out the texture's transparent pixels, and `BLEND` is translucent. Undefined if the part is opaque. */
+  readonly alphaMode: string | undefined;
+  /** Opacity from 0.25 to 1. It is rounded up to a quarter, which limits the number of parts. */
+  readonly opacity: number;
 }
 
 export interface Placed {
@@ -67,9 +71,9 @@ export function readModels(models: readonly Placed[], limits: Limits): readonly 
   } catch (error) {
     throw error instanceof ContentError ? error : new ContentError("NOT_GLB");
   }
-  return reader.parts.map(({ position, normal, color, uv, image, glows }) => ({
+  return reader.parts.map(({ position, normal, color, uv, ...look }) => ({
     ...{ position: new Float32Array(position), normal: new Float32Array(normal) },
-    ...{ color: new Float32Array(color), uv: new Float32Array(uv), image, glows },
+    ...{ color: new Float32Array(color), uv: new Float32Array(uv), ...look },
   }));
 }
 
@@ -139,14 +143,21 @@ class Reader {
 
   private lookOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
     const material = index === undefined ? {} : entry(glb.json.materials, index);
-    const { baseColorFactor = [1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
+    const { baseColorFactor = [1, 1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
     // Ignore emission if there is an emissive texture, because only parts of such a material should glow.
     const glow = numbers((material.emissiveTexture ? undefined : material.emissiveFactor) ?? [0, 0, 0], 3);
     const glows = glow.some((value) => value > 0);
     const source = baseColorTexture && entry(glb.json.textures, baseColorTexture.index).source;
     const image = source === undefined ? undefined : this.imageOf(glb, source);
-    let part = this.parts.find((each) => each.image === image && each.glows === glows);
-    if (part === undefined) this.parts.push((part = { position: [], normal: [], color: [], uv: [], image, glows }));
+    const alphaMode = ["MASK", "BLEND"].find((mode) => mode === material.alphaMode);
+    const alpha = alphaMode === "BLEND" ? (numbers(baseColorFactor, 4)[3] ?? 1) : 1;
+    const opacity = Math.min(4, Math.max(1, Math.ceil(4 * alpha))) / 4;
+    let part = this.parts.find(
+      (each) =>
+        each.image === image && each.glows === glows && each.alphaMode === alphaMode && each.opacity === opacity,
+    );
+    if (part === undefined)
+      this.parts.push((part = { position: [], normal: [], color: [], uv: [], image, glows, alphaMode, opacity }));
     return { part, tint: glows ? glow : numbers(baseColorFactor, 3) };
   }
 

@@ -1,4 +1,5 @@
 import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { MAX_CHAT_LENGTH } from "../../../../../protocol/nostr/nostr";
 import { t } from "../../../ui/language";
 
@@ -15,6 +16,21 @@ interface Conversation {
   readonly isConnected: ReadonlySignal<boolean>;
   say(text: string): Promise<void>;
   mute(key: string): void;
+}
+
+/** Explains how to walk and look around, on the first visit in this browser. */
+export function ControlsHint() {
+  const isShown = useSignal(localStorage.getItem("knowsControls") === null);
+  useEffect(() => localStorage.setItem("knowsControls", ""), []);
+  if (!isShown.value) return null;
+  return (
+    <p>
+      {matchMedia("(pointer: coarse)").matches
+        ? t("Tap the ground to walk. Drag to look around.")
+        : t("Walk with the arrow keys or WASD, or tap the ground. Drag to look around.")}{" "}
+      <button onClick={() => (isShown.value = false)}>{t("Got it")}</button>
+    </p>
+  );
 }
 
 export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (

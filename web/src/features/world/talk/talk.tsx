@@ -1,14 +1,18 @@
 import { effect, signal, type ReadonlySignal } from "@preact/signals";
+import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { bytesToHex } from "../../../../../protocol/hex";
 import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
 import type { Visitor } from "../../../../../sdk/nostr/sight";
 import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";
 import type { Server } from "../../../../../sdk/site/server";
 import { t } from "../../../ui/language";
+import { ARRIVAL } from "../land/grid";
 import type { Land } from "../land/land";
 import type { Part } from "../models/readModels";
 import type { Town } from "../view/town";
-import { ChatForm, ChatLog, type Line } from "./Chat";
+import { freePlace } from "./arrival";
+import { ChatForm, ChatLog, ControlsHint, type Line } from "./Chat";
 import { readWearable } from "./wearable";
 import { accountText } from "../../../account/knownNames";
 
@@ -21,6 +25,19 @@ const LOOK_UP_MS = 15_000;
  * cannot fill it.
  */
 const MAX_WORN = 64;
+
+/** Time after arriving at a parcel during which a visitor makes room for those who are already there. */
+const ARRIVING_MS = 5_000;
+
+/** Returns this browser's alias, which gives its visitor the same name and color on every visit. */
+function ownAlias(): string {
+  const alias = localStorage.getItem("alias") ?? bytesToHex(crypto.getRandomValues(new Uint8Array(2))).slice(2);
+  localStorage.setItem("alias", alias);
+  return alias;
+}
+
+const nameOf = ({ key, account, alias = key.slice(0, 4) }: Omit<Visitor, "pose">): string =>
+  account ? accountText(account) : t("Visitor {key}", { key: alias });
 
 /** The parts of the world's state that chat and presence depend on. */
 interface Surroundings {
@@ -58,7 +75,16 @@ export class Talk {
   private readonly dressed = signal(0);
   private readonly ends: (() => void)[];
 
-  readonly Log = () => <ChatLog talk={this} />;
+  private readonly alias = ownAlias();
+  /** The time at which the visitor last connected or arrived at a parcel. It is zero once they have walked. */
+  private arrivedAt = 0;
+
+  readonly Log = () => (
+    <>
+      <ControlsHint />
+      <ChatLog talk={this} />
+    </>
+  );
   readonly Say = () => <ChatForm talk={this} />;
 
   constructor(
@@ -68,18 +94,25 @@ export class Talk {
   ) {
     this.visit = joinRelay(relay, {
       server,
-      onNear: (visitors) => (this.others.value = visitors),
+      alias: this.alias,
+      onNear: (visitors) => this.makeRoom((this.others.value = visitors)),
       onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
       onState: (isConnected) => (this.isConnected.value = isConnected),
     });
     const { visit, shown, others, dressed } = this;
     this.ends = [
-      effect(() => visit.move(world.pose.value)),
+      effect(() => {
+        const [, height, south, heading] = world.pose.value;
+        const hasArrived =
+          height === 0 && heading === 0 && Math.abs(south / PITCH_METRES - world.land.here.peek().y - ARRIVAL) < 1e-4;
+        this.arrivedAt = hasArrived && this.isConnected.value ? Date.now() : 0;
+        visit.move(world.pose.value);
+      }),
       effect(() => visit.show(shown.value.account ? { wears: shown.value.wears } : undefined)),
       effect(() => {
         void dressed.value;
         const people = others.value.map((visitor) => ({ ...this.looksOf(visitor), pose: visitor.pose }));
-        world.town.value?.people(this.looksOf({ key: visit.key, ...shown.value }), people);
+        world.town.value?.people(this.looksOf({ key: visit.key, alias: this.alias, ...shown.value }), people);
       }),
       () => visit.close(),
     ];
@@ -105,21 +138,34 @@ export class Talk {
     for (const end of this.ends) end();
   }
 
-  private hear({ key, account }: Pick<Visitor, "key" | "account">, text: string): void {
+  /** Moves a visitor who has just arrived to a free place, if someone else is standing at theirs. */
+  private makeRoom(others: readonly Visitor[]): void {
+    const { pose, town, land } = this.world;
+    if (Date.now() > this.arrivedAt + ARRIVING_MS) return;
+    const east = freePlace(
+      pose.peek(),
+      others.map((other) => other.pose),
+    );
+    if (east !== undefined) town.peek()?.arriveAt(land.here.peek(), east);
+  }
+
+  private hear(speaker: Omit<Visitor, "pose">, text: string): void {
+    const { key, account } = speaker;
     if (this.muted.has(key) || this.muted.has(account ?? key)) return;
-    const name =
-      key === this.visit.key ? t("Me") : account ? accountText(account) : t("Visitor {key}", { key: key.slice(0, 4) });
+    const name = key === this.visit.key ? t("Me") : nameOf(speaker);
     const line = { key, name, text };
     this.lines.value = [...this.lines.peek(), line].slice(-MAX_LINES);
     setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
   }
 
-  private looksOf({ key, account, wears }: Shown & Pick<Visitor, "key">) {
+  private looksOf(visitor: Omit<Visitor, "pose">) {
+    const { key, account, wears, alias = key.slice(0, 4) } = visitor;
     const words = this.lines.value.findLast((line) => line.key === key)?.text;
     return {
       key,
       words,
-      name: account && accountText(account),
+      alias,
+      name: account || key !== this.visit.key ? nameOf(visitor) : undefined,
       wearable: account && wears ? this.wearableOf(key, account, wears) : undefined,
     };
   }

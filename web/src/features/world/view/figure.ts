@@ -5,8 +5,10 @@ import { fixture, free, label, meshesOf } from "./meshes";
 
 /** The appearance of a visitor's avatar. */
 export interface Looks {
-  /** The visitor's key, which determines the avatar's color. */
+  /** Identifies the visitor. */
   readonly key: string;
+  /** The visitor's lasting alias, which determines the avatar's color. */
+  readonly alias?: string | undefined;
   readonly name?: string | undefined;
   readonly words?: string | undefined;
   readonly wearable?: readonly Part[] | undefined;
@@ -24,9 +26,9 @@ export class Figure extends Group {
     this.add(new Mesh(shade, new MeshBasicMaterial({ color: 0, transparent: true, opacity: 0.25, depthWrite: false })));
   }
 
-  dress({ key, name, words, wearable }: Looks): void {
-    const hue = [...key].reduce((sum, letter) => (31 * sum + letter.charCodeAt(0)) % 360, 0) / 360;
-    this.put("key", key, () => fixture(figureIn(new Color().setHSL(hue, 0.75, 0.25).getHex())));
+  dress({ alias = "", name, words, wearable }: Looks): void {
+    const hue = Number(`0x0${alias}`) / 2 ** 16;
+    this.put("alias", alias, () => fixture(figureIn(new Color().setHSL(hue, 0.75, 0.25).getHex())));
     this.put("name", name, (text) => label(text, 2.6, "#14211f", "#fffdf7"));
     this.put("words", words, (text) => label(text, 3.15));
     this.put("wearable", wearable, (parts) => meshesOf(parts, this.onChange).translateY(HEAD_TOP));

@@ -19,6 +19,8 @@ import { UNPLACED, readModels, type Part } from "../models/readModels";
 const LABEL = { pixels: 64, metres: 0.6, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
 const LABEL_LETTERS = 60;
 const PHONE_SIDE = 512;
+/** glTF textures have straight alpha. Premultiplying would turn their transparent pixels black. */
+const STRAIGHT = { premultiplyAlpha: "none" } as const;
 
 /**
  * Creates three.js meshes from model parts. A part whose texture fails to decode is drawn with its vertex colors only.
@@ -26,12 +28,16 @@ const PHONE_SIDE = 512;
  */
 export function meshesOf(parts: readonly Part[], onImage: () => void = () => undefined): Group {
   const [group, textures] = [new Group(), new Map<Uint8Array, Promise<Texture | undefined>>()];
-  for (const { image, glows, ...attributes } of parts) {
+  for (const { image, glows, alphaMode, opacity, ...attributes } of parts) {
     const geometry = new BufferGeometry();
     for (const [name, values] of Object.entries(attributes))
       geometry.setAttribute(name, new BufferAttribute(values, name === "uv" ? 2 : 3));
-    const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)({ vertexColors: true, side: DoubleSide });
-    group.add(Object.assign(new Mesh(geometry, material), { castShadow: true, receiveShadow: true }));
+    const transparent = alphaMode === "BLEND";
+    // Blended parts also skip their clear pixels. Exporters often mark leaves as blended, and they would hide each other.
+    const alphaTest = alphaMode ? opacity * (transparent ? 0.1 : 0.5) : 0;
+    const look = { vertexColors: true, side: DoubleSide, transparent, opacity, alphaTest, depthWrite: opacity === 1 };
+    const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)(look);
+    group.add(Object.assign(new Mesh(geometry, material), { castShadow: opacity === 1, receiveShadow: true }));
     if (image === undefined) continue;
     let isFreed = false;
     material.addEventListener("dispose", () => (isFreed = true));
@@ -47,12 +53,12 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
 }
 
 async function textureOf(image: Uint8Array): Promise<Texture> {
-  let bitmap = await createImageBitmap(new Blob([image as BlobPart]));
+  let bitmap = await createImageBitmap(new Blob([image as BlobPart]), STRAIGHT);
   // Downscale on touch devices, because the full-size textures of 25 parcels could use a gigabyte.
   if (matchMedia("(pointer: coarse)").matches && Math.max(bitmap.width, bitmap.height) > PHONE_SIDE) {
     const whole = bitmap;
-    bitmap = await createImageBitmap(whole, { resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(() =>
-      whole.close(),
+    bitmap = await createImageBitmap(whole, { ...STRAIGHT, resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(
+      () => whole.close(),
     );
   }
   const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };

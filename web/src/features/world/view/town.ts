@@ -83,8 +83,8 @@ export class Town {
     canvas.addEventListener("webglcontextrestored", () => this.recentre(), { signal });
   }
 
-  arriveAt(cell: Cell): void {
-    this.walker.arriveAt(cell);
+  arriveAt(cell: Cell, east?: number): void {
+    this.walker.arriveAt(cell, east);
     [this.controls.yaw, this.goal] = [0, undefined];
     this.moved();
     this.recentre();

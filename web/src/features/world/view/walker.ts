@@ -1,6 +1,6 @@
 import { Raycaster, Vector3, type Object3D } from "three";
 import { EDGE, PITCH_METRES } from "../../../../../protocol/apps/world/scene";
-import type { Cell } from "../land/grid";
+import { ARRIVAL, type Cell } from "../land/grid";
 
 export const UP = new Vector3(0, 1, 0);
 const DOWN = new Vector3(0, -1, 0);
@@ -18,9 +18,9 @@ export class Walker {
   /** @param solidsAt Returns the meshes of the parcel at a point. */
   constructor(private readonly solidsAt: (point: Vector3) => Object3D[]) {}
 
-  /** Teleports to the street south of a parcel, where nobody can build. */
-  arriveAt({ x, y }: Cell): void {
-    this.position.set(x * PITCH_METRES, 0, (y + 0.45) * PITCH_METRES);
+  /** Teleports to the street south of a parcel, where nobody can build, `east` metres from its middle. */
+  arriveAt({ x, y }: Cell, east = 0): void {
+    this.position.set(x * PITCH_METRES + east, 0, (y + ARRIVAL) * PITCH_METRES);
     this.heading = 0;
   }
 

@@ -1,0 +1,114 @@
+import { expect } from "chai";
+import { importModel } from "../../../web/src/features/world/models/importModel";
+import { PARCEL, readModels } from "../../../web/src/features/world/models/readModels";
+import { png, stack } from "../../support/world/models";
+
+const fileOf = (name: string, bytes: Uint8Array | string): File => new File([Buffer.from(bytes)], name);
+const IMAGE = png(8);
+const textured = (uri: string, more = {}): Uint8Array => stack({ image: IMAGE, json: { images: [{ uri }], ...more } });
+
+/** Returns the JSON and the binary chunk of a GLB file. */
+function chunksOf(glb: Uint8Array): [object, Buffer] {
+  const bytes = Buffer.from(glb);
+  const length = bytes.readUInt32LE(12);
+  return [JSON.parse(bytes.subarray(20, 20 + length).toString()), bytes.subarray(28 + length)];
+}
+
+async function imported(...files: File[]) {
+  const { bytes, notice } = await importModel(files, PARCEL);
+  return { parts: readModels([{ bytes }], PARCEL), notice };
+}
+const failureOf = (...files: File[]): Promise<string> =>
+  importModel(files, PARCEL).then(
+    () => "accepted",
+    ({ code, message }) => `${code}: ${message}`,
+  );
+
+describe("Importing a model", () => {
+  const embedded = stack({ image: IMAGE });
+  const expected = { parts: readModels([{ bytes: embedded }], PARCEL), notice: undefined };
+
+  it("leaves a suitable GLB file unchanged", async () => {
+    expect(await importModel([fileOf("a.GLB", embedded)], PARCEL)).to.deep.equal({
+      bytes: embedded,
+      notice: undefined,
+    });
+  });
+
+  for (const uri of [
+    "Textures/color map.png",
+    "Textures/color%20map.png",
+    "..\\Textures\\Color Map.PNG",
+    "https://a.example/color map.png",
+  ]) {
+    it(`embeds the image ${uri} from the chosen files`, async () => {
+      expect(await imported(fileOf("color map.png", IMAGE), fileOf("a.glb", textured(uri)))).to.deep.equal(expected);
+    });
+  }
+
+  it("takes a glTF file with a separate buffer, or with data URIs", async () => {
+    const [json, binary] = chunksOf(embedded);
+    const gltf = (uri: string) =>
+      fileOf("a.gltf", JSON.stringify({ ...json, buffers: [{ uri, byteLength: binary.length }] }));
+    expect(await imported(gltf("a.bin"), fileOf("a.bin", binary))).to.deep.equal(expected);
+    expect(await imported(gltf(`data:application/octet-stream;base64,${binary.toString("base64")}`))).to.deep.equal(
+      expected,
+    );
+    expect(await failureOf(gltf("a.bin"))).to.match(/^MODEL_INCOMPLETE.*a\.bin/);
+  });
+
+  it("takes a model whose animations exceed the limit on JSON, and says that they are not drawn", async () => {
+    const animation = {
+      channels: [{ sampler: 0, target: { node: 0, path: "scale" } }],
+      samplers: [{ input: 0, output: 0 }],
+    };
+    const bytes = stack({ image: IMAGE, json: { animations: Array.from({ length: 4_000 }, () => animation) } });
+    expect(() => readModels([{ bytes }], PARCEL))
+      .to.throw()
+      .with.property("code", "JSON");
+    const { parts, notice } = await imported(fileOf("a.glb", bytes));
+    expect(parts).to.deep.equal(expected.parts);
+    expect(notice).to.contain("animations");
+  });
+
+  it("names every feature that is not drawn, including unknown extensions", async () => {
+    const json = {
+      extensionsUsed: ["VENDOR_fur"],
+      materials: [
+        { normalTexture: { index: 0 }, pbrMetallicRoughness: { baseColorTexture: { index: 0, texCoord: 1 } } },
+      ],
+      meshes: [{ primitives: [{ attributes: { POSITION: 0 }, mode: 1 }] }],
+    };
+    const { notice } = await imported(fileOf("a.glb", stack({ image: IMAGE, json })));
+    for (const feature of ["VENDOR_fur", "lines", "texture maps", "UV maps"]) expect(notice).to.contain(feature);
+  });
+
+  it("names the real cause of a rejection", async () => {
+    const model = fileOf("a.glb", embedded);
+    expect(await failureOf(fileOf("a.glb", textured("Textures/colormap.png")))).to.match(
+      /^MODEL_INCOMPLETE.*colormap\.png/,
+    );
+    for (const files of [[], [fileOf("a.fbx", "")], [model, model]])
+      expect(await failureOf(...files)).to.match(/^NOT_ONE_MODEL/);
+    for (const text of ["", "<html>", "null"]) expect(await failureOf(fileOf("a.glb", text))).to.match(/^NOT_GLB/);
+    const compressed = stack({ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } });
+    expect(await failureOf(fileOf("a.glb", compressed))).to.match(/^EXTENSION/);
+    expect(await failureOf(fileOf("a.glb", stack({ count: 120_000 })))).to.match(/^BYTES/);
+  });
+});
+
+describe("A transparent material", () => {
+  const looksOf = (material: object) =>
+    readModels([{ bytes: stack({ image: IMAGE, json: { materials: [material] } }) }], PARCEL).map(
+      ({ alphaMode, opacity }) => [alphaMode, opacity],
+    );
+  const withAlpha = (alpha: unknown) => ({ pbrMetallicRoughness: { baseColorFactor: [1, 1, 1, alpha] } });
+
+  it("keeps its mode, and is never invisible", () => {
+    expect(looksOf({ alphaMode: "MASK" })).to.deep.equal([["MASK", 1]]);
+    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(0.5) })).to.deep.equal([["BLEND", 0.5]]);
+    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(-3) })).to.deep.equal([["BLEND", 0.25]]);
+    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(9) })).to.deep.equal([["BLEND", 1]]);
+    expect(looksOf({ alphaMode: "other", ...withAlpha(0.5) })).to.deep.equal([[undefined, 1]]);
+  });
+});
