@@ -44,8 +44,6 @@ export interface Front {
   open(site: Upstreams, controls: Controls): Promise<void>;
   /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;
-  /** Reports to the web app that the account `owner` is a bot. */
-  markBot(owner: string): void;
   stop(): Promise<void>;
 }
 
@@ -97,9 +95,6 @@ export async function startFront(port = PORT): Promise<Front> {
     },
     moved(seconds) {
       if (network.state === "ready") network = { ...network, secondsAhead: (network.secondsAhead ?? 0) + seconds };
-    },
-    markBot(owner) {
-      if (network.state === "ready") network = { ...network, bots: [...(network.bots ?? []), owner.toLowerCase()] };
     },
     async stop() {
       server.close().closeAllConnections();

@@ -69,8 +69,8 @@ export interface ReadyNetwork {
   readonly onchain?: OnchainConfig;
   /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
-  /** The owner addresses of a local network's bots, in lower case. */
-  readonly bots?: readonly string[];
+  /** The level of each of the site's bots, by owner address in lower case. See `botLevelOf`. */
+  readonly bots?: Readonly<Record<string, "easy" | "medium" | "hard">>;
 }
 
 /** The response to `GET /network` from a local network whose site is still starting. */

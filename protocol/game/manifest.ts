@@ -51,6 +51,11 @@ export const manifestSchema = texts.extend({
   /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
   /**
+   * True if a site's bots may play the game. They find their moves by searching the rules, so the players must take
+   * turns, every move must be one byte, and the state must hide nothing.
+   */
+  bots: z.boolean().optional(),
+  /**
    * The game's fungible, transferable equipment items, each identified by its number in `GameAssets`. A player can
    * bring one to a table if the game's rules implement `IGameItems`.
    */

@@ -28,6 +28,16 @@ async function playWith(
   table: BoardTable,
   make: (secrets: Secrets) => Promise<Uint8Array | undefined>,
 ): Promise<boolean> {
+  const made = await withNote(table, make);
+  if (made !== undefined) await table.play(made.move, made.options);
+  return made !== undefined;
+}
+
+/** Returns the move that `make` returns, if any, with the note to store and whether the move reveals a secret. */
+export async function withNote(
+  table: Pick<BoardTable, "note">,
+  make: (secrets: Secrets) => Promise<Uint8Array | undefined>,
+) {
   const options: { note?: Uint8Array; reveals?: boolean } = {};
   const move = await make({
     keep: async (commitment, secret) => void (options.note = hexToBytes(commitment + secret.slice(2))),
@@ -36,8 +46,7 @@ async function playWith(
       return secretsOf(table).find(commitment);
     },
   });
-  if (move !== undefined) await table.play(move, options);
-  return move !== undefined;
+  return move && { move, options };
 }
 
 /**

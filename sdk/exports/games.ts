@@ -4,6 +4,8 @@
  * @packageDocumentation
  */
 export type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
+export { botMove, type BotMove, type BotOptions } from "../games/bots/botMove";
+export type { BotLevel } from "../../protocol/api/bots";
 export { heist } from "../games/heist";
 export { liarsDice } from "../games/liarsDice";
 export { rockPaperScissors } from "../games/rockPaperScissors";

@@ -60,7 +60,8 @@ export const simpleHeist: SimplePlayer<HeistView, HeistChoice> = async (view, pl
   return thieves[Math.max(0, Math.min(rank, thieves.length - 1))] ?? pick(thieves, random);
 };
 
-function pick<Choice>(choices: readonly Choice[], random: () => number): Choice {
+/** Returns one of the choices at random. Throws `NOT_YOUR_TURN` if there are none. */
+export function pick<Choice>(choices: readonly Choice[], random: () => number): Choice {
   const choice = choices[Math.floor(random() * choices.length)];
   if (choice === undefined) throw new SdkError("NOT_YOUR_TURN");
   return choice;

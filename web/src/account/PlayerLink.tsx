@@ -1,6 +1,5 @@
 import { remembered } from "./remembered";
 import { knownName } from "./knownNames";
-import { readyNetwork } from "../chain/networkState";
 import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
@@ -11,8 +10,7 @@ import { isSameAddress } from "../ui/text";
  */
 export function nameOf(owner: string): string {
   if (isSameAddress(remembered.value?.address, owner)) return t("You");
-  const name = knownName(owner) ?? owner.slice(0, 6);
-  return readyNetwork()?.bots?.includes(owner) ? t("Bot {name}", { name }) : name;
+  return knownName(owner) ?? owner.slice(0, 6);
 }
 
 export const PlayerLink = ({ owner }: { readonly owner: string }) => (

@@ -1,5 +1,7 @@
 import { signal } from "@preact/signals";
-import { server } from "../chain/networkState";
+import { botLevelOf, type BotLevel } from "../../../protocol/api/bots";
+import { readyNetwork, server } from "../chain/networkState";
+import { t } from "../ui/language";
 import { shortHex } from "../ui/text";
 import { currentNameService, formatName } from "../chain/deployedApps";
 
@@ -27,12 +29,18 @@ async function askWanted(): Promise<void> {
   }
 }
 
+/** Returns the name of the bots of one level. No person can have it, because registered names contain no spaces. */
+export const botName = (level: BotLevel): string =>
+  ({ easy: t("Easy bot"), medium: t("Medium bot"), hard: t("Hard bot") })[level];
+
 /**
  * Returns an account's display name, such as `@ada`, as reported by the indexer and not verified. A component that
- * calls this re-renders when the name has loaded.
+ * calls this re-renders when the name has loaded. One of the site's bots is always named as a bot.
  */
 export function knownName(address: string): string | undefined {
   const [account, now] = [address.toLowerCase(), performance.now()];
+  const level = botLevelOf(readyNetwork(), account);
+  if (level !== undefined) return botName(level);
   if (currentNameService() && /^0x\w{40}$/.test(account) && now > (askedAt.get(account) ?? -Infinity) + FRESH_MS) {
     askedAt.set(account, now);
     if (wanted.push(account) === 1) setTimeout(askWanted, GATHER_MS);
