@@ -9,7 +9,7 @@ import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
 import { findAndProve } from "./traffic/explore";
-import { playBotMatch, runBots } from "./traffic/bots";
+import { playScriptedMatch } from "./traffic/scriptedPlayer";
 import { holdAsNewcomer } from "./traffic/newcomer";
 import { Observer, summarize } from "./traffic/observer";
 import { say } from "./say";
@@ -64,8 +64,8 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
     if (once) await runOnce(network, webApp, tokens, signal);
     else {
       const seeds = LOCAL_APPLICATIONS.map(({ name }) => seed(name));
-      for (const work of [...seeds, stockShop(), runBots(webApp, signal)])
-        work.catch((error: unknown) => signal.aborted || say(`example data or bots failed: ${String(error)}`));
+      for (const work of [...seeds, stockShop()])
+        work.catch((error: unknown) => signal.aborted || say(`example data failed: ${String(error)}`));
       await runLive(network, webApp, tokens, signal);
     }
   } finally {
@@ -85,7 +85,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   // Play on layer 2 in parallel with the bridge transfers, because its challenge period takes the longest.
   const layer2 = playOnLayer2(network, webApp.url, say, signal);
   layer2.catch(() => undefined);
-  await playBotMatch(webApp.url);
+  await playScriptedMatch(webApp.url);
   say("web app: two players finished a game");
   const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");

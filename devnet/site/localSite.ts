@@ -86,6 +86,7 @@ export async function startLocalSite(
     nostr: { ...local.nostr, port: nostr },
     identity: { ...options.identity, port: identity },
     sequencer: { ...local.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    bots: { port: await freePort() },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };

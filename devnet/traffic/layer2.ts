@@ -8,7 +8,7 @@ import { L2Account } from "../../sdk/layer2/l2Account";
 import { SequencerApi, type LeafNamed, type Receipt } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
 import { ACCOUNTS, type LocalNetwork } from "../network";
-import { ticTacToeAt } from "./bots";
+import { ticTacToeAt } from "./scriptedPlayer";
 
 /** Summary of layer 2 for `npm start -- --once`. */
 export interface Layer2Summary {

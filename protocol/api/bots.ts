@@ -1,5 +1,4 @@
-import type { HostedGame } from "./hostedGames";
-import type { ReadyNetwork } from "./siteNetwork";
+import type { Manifest } from "../game/manifest";
 
 /**
  * The path of a site's bots service. `POST /bots` with `{ "session": <leaf index> }` asks the bots that are invited to
@@ -14,7 +13,15 @@ export type BotLevel = (typeof BOT_LEVELS)[number];
 /** The level of each of a site's bots, by owner address in lower case. */
 export type BotRoster = Readonly<Record<string, BotLevel>>;
 
-type Site = Pick<ReadyNetwork, "bots"> | undefined;
+/** A site's network description, or the configuration of one of its services. */
+type Site = { readonly bots?: BotRoster } | undefined;
+
+interface Game {
+  readonly id: number;
+  readonly path: string;
+  readonly isListed: boolean;
+  readonly manifest: Pick<Manifest, "bots">;
+}
 
 /** Returns the level of one of a site's bots, or `undefined` for any other address. */
 export const botLevelOf = (site: Site, owner: string): BotLevel | undefined =>
@@ -29,5 +36,5 @@ export const botsOf = (site: Site, level: BotLevel): readonly string[] =>
   Object.keys(site?.bots ?? {}).filter((owner) => botLevelOf(site, owner) === level);
 
 /** Returns true if a site's bots play a game. They play the samples, and listed games whose manifest allows it. */
-export const hasBots = ({ id, path, isListed, manifest }: HostedGame): boolean =>
+export const hasBots = ({ id, path, isListed, manifest }: Game): boolean =>
   path !== `${id}` || (isListed && manifest.bots === true);

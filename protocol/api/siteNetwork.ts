@@ -1,3 +1,4 @@
+import type { BotRoster } from "./bots";
 import type { OnchainConfig } from "./onchainConfig";
 
 /** Contract names of the sample games. */
@@ -70,7 +71,7 @@ export interface ReadyNetwork {
   /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
   /** The level of each of the site's bots, by owner address in lower case. See `botLevelOf`. */
-  readonly bots?: Readonly<Record<string, "easy" | "medium" | "hard">>;
+  readonly bots?: BotRoster;
 }
 
 /** The response to `GET /network` from a local network whose site is still starting. */

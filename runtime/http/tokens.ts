@@ -46,12 +46,15 @@ export class Tokens {
  * same time all get the same secret.
  * @throws CONFIG_INVALID if the file does not contain 64 hexadecimal digits.
  */
-export function loadTokenSecret(path: string): string {
-  if (!existsSync(path)) createSecret(path);
+export const loadTokenSecret = (path: string): string => loadSecret("tokenSecretFile", path);
+
+/** Does the same as `loadTokenSecret` for any secret. `setting` names it in errors, and `create` makes a new one. */
+export function loadSecret(setting: string, path: string, create = () => randomBytes(32).toString("hex")): string {
+  if (!existsSync(path)) createSecret(path, create());
   const secret = readFileSync(path, "utf8").trim();
   if (SECRET.test(secret)) return secret;
   throw configError([
-    `tokenSecretFile: ${path} must contain 64 lowercase hexadecimal digits. Generate them with: openssl rand -hex 32`,
+    `${setting}: ${path} must contain 64 lowercase hexadecimal digits. Generate them with: openssl rand -hex 32`,
   ]);
 }
 
@@ -59,10 +62,10 @@ export function loadTokenSecret(path: string): string {
 export const tokensFrom = (secretFile: string | undefined): Tokens | undefined =>
   secretFile === undefined ? undefined : new Tokens(loadTokenSecret(secretFile));
 
-function createSecret(path: string): void {
+function createSecret(path: string, secret: string): void {
   const draft = `${path}.${randomBytes(8).toString("hex")}`;
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(draft, `${randomBytes(32).toString("hex")}\n`, { mode: 0o600, flush: true });
+  writeFileSync(draft, `${secret}\n`, { mode: 0o600, flush: true });
   try {
     // Unlike a rename, a link fails if another process has created the file in the meantime.
     linkSync(draft, path);

@@ -1,3 +1,4 @@
+import { BOTS_PATH } from "../../protocol/api/bots";
 import {
   LOBBY_PATH,
   SIT_MS,
@@ -15,7 +16,7 @@ import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
 import { ensureToken } from "./clientToken";
 import { after } from "./layer1";
-import { ServerError, socketAt, type Server } from "./server";
+import { ServerError, ask, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableSettings";
 
 const RETRY_MS = 700;
@@ -86,6 +87,35 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
     await pause(Math.min(RETRY_MS * 2 ** failures, MAX_PAUSE_MS), seeking.signal);
   }
   return undefined;
+}
+
+/**
+ * Opens a free table, and asks a site's bots to take the other seats. Such a game is not rated, and does not count
+ * toward tournaments or the quests that the site claims for its players.
+ *
+ * @param seeking As for `findTable`. The ticket's `players` are the bots, one for each other seat. See `botsOf`.
+ * @returns The ID of the running session.
+ * @throws `ServerError` with `NOT_FOR_BOTS` if the table has a wager or the bots do not play the game, `BOTS_BUSY` if
+ *   they could not take their seats, or `TOO_MANY_BOT_GAMES` if the player has three such games running. The player
+ *   has left the table by then.
+ * @example
+ * ```ts
+ * const players = botsOf(network, "hard").slice(0, free.seats - 1);
+ * const session = await playBots({ server, player, ticket: { ...free, players } });
+ * ```
+ */
+export async function playBots(seeking: Omit<Seeking, "signal">): Promise<SessionId> {
+  const { server, player, ticket, onStage } = seeking;
+  if (ticket.stake !== "0") throw new ServerError("NOT_FOR_BOTS");
+  const seat = new Seat({ ...seeking, signal: new AbortController().signal });
+  onStage?.("sitting");
+  const failure = await seat
+    .open(ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [])
+    .then(async (session) => void (await ask(server, BOTS_PATH, { session })))
+    .catch((error: unknown) => error);
+  const table = await seat.resolve();
+  if (table === undefined) throw failure ?? new ServerError("BOTS_BUSY");
+  return table;
 }
 
 /** Runs one WebSocket connection to the lobby, until the socket closes, the game starts or a step fails. */

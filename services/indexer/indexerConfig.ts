@@ -1,4 +1,5 @@
 import * as z from "zod";
+import type { BotRoster } from "../../protocol/api/bots";
 import { BSC_RULES, commonEpochLength, scheduleOf } from "../../protocol/bsc/forks";
 import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
@@ -53,6 +54,8 @@ export interface IndexerConfig
   readonly tokenSecretFile?: string | undefined;
   /** The site's limit on the RPC calls that visitors cause, of which the indexer gets a share. */
   readonly totalCallsPerSecond: number;
+  /** The site's bots, whose games earn no ratings and no tournament points. */
+  readonly bots?: BotRoster;
   readonly chains: readonly IndexerChainConfig[];
   readonly store: StoreLocation;
   /** Folder for layer 2's re-executed state. */

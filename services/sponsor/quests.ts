@@ -3,6 +3,7 @@ import type { ProvenLeaf } from "../../relayer/layer2/replica/replica";
 import type { Returned } from "../../protocol/contractAbi";
 import { GAME_RULES } from "../../protocol/abi/gameRules";
 import { GAME_QUESTS, type GameQuestsAbi } from "../../protocol/abi/gameQuests";
+import { includesBot } from "../../protocol/api/bots";
 import type { QuestProgress } from "../../protocol/api/siteNetwork";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
@@ -70,6 +71,9 @@ export class Quests {
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
     if (session === undefined || owner === undefined)
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
+    const owners = session.players.map((each) => each.owner);
+    if (includesBot(config, owners))
+      throw new HttpError(409, "NOT_SPONSORED", "Games against bots do not count toward quests.");
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId))
       ? await this.openFor(client, player, signal)

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import type { BotRoster } from "../../protocol/api/bots";
 import { labelFault } from "../../protocol/apps/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
@@ -52,6 +53,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
   readonly sequencer: string;
   /** IDs of the site's games, which the sponsor lists on layer 2. */
   readonly games: readonly number[];
+  /** The site's bots, whose games count toward no quest. */
+  readonly bots?: BotRoster;
   /** The site's standard wager in wei. A player whose balance covers it gets no gift. */
   readonly stake: bigint;
 }

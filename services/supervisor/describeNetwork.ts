@@ -11,6 +11,7 @@ import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { configError } from "../../runtime/config/settings";
 import { ASSET } from "../../sdk/layer2/rollupClient";
+import { loadRoster } from "../bots/botKeys";
 import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
 
@@ -86,6 +87,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     tournaments: site.tournaments.map(({ gameId, ...times }) => {
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
     }),
+    bots: loadRoster(site.bots),
     passkeyDomain: site.web.passkeyDomain,
     filesOrigin: site.filesOrigin,
     // If two tokens have the same symbol, the later one is used.

@@ -4,6 +4,7 @@ import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { configError } from "../../runtime/config/settings";
+import { loadRoster } from "../bots/botKeys";
 import { describeNetwork } from "./describeNetwork";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { siteFacts } from "./siteFacts";
@@ -40,7 +41,8 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ready: "/ready",
     async start(site, log, signal) {
       const games = await listedGames(site, signal);
-      return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
+      const bots = loadRoster(site.bots);
+      return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games, bots }, log);
     },
   },
   keeper: {
@@ -56,7 +58,10 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "index the chains and layer 2, and serve the explorer's API",
     server: ({ indexer }) => indexer,
     ready: "/ready",
-    start: async (site, log) => (await import("../indexer/startIndexer")).startIndexer(site.indexer, log, systemClock),
+    async start({ indexer, bots }, log) {
+      const { startIndexer } = await import("../indexer/startIndexer");
+      return startIndexer({ ...indexer, bots: loadRoster(bots) }, log, systemClock);
+    },
   },
   files: {
     description: "store and serve the files of games, parcels, creations and accounts",
@@ -82,6 +87,12 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ identity }) => identity,
     ready: "/health",
     start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
+  },
+  bots: {
+    description: "play against people at free tables",
+    server: ({ bots }) => bots,
+    ready: "/health",
+    start: async (site, log) => (await import("../bots/startBots")).startBots(site.bots, log),
   },
   web: {
     description: "serve the web app and proxy its API requests",

@@ -17,6 +17,7 @@ import { parseSettings, readSettings, configError } from "../../runtime/config/s
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
+import { botsSettings, type BotsConfig } from "../bots/botsConfig";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
@@ -85,7 +86,7 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
+  web: webSettings.extend({ ...listening, port: port.max(65_526).default(7_480) }).prefault({}),
   proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
@@ -98,6 +99,7 @@ export const siteSchema = z.strictObject({
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
+  bots: botsSettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -142,6 +144,7 @@ export interface SiteConfig extends Pick<
   readonly files: FilesConfig;
   readonly nostr: NostrConfig & StorageConfig & Listening;
   readonly identity: IdentityConfig & Listening;
+  readonly bots: BotsConfig;
   /**
    * Highest wager, in wei, at which the web app reveals a player's secret without waiting for the validators' batch
    * certificate.
@@ -217,6 +220,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const web = {
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: sequencer !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
+    ...{ bots: urlOf(place(9, file.bots)), store: shared ?? { sqlite: join(directory, "web/invitations.sqlite") } },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...webOf(file, chains, folder),
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -225,6 +229,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
     visitorRpc,
+    bots: botsOf({ ...file.bots, ...place(9, file.bots), ...behindWeb }, web, nostr, directory, shared),
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };
@@ -239,6 +244,18 @@ function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
     appDirectory: web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, web.appDirectory),
     airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
+}
+
+function botsOf(
+  own: Pick<BotsConfig, "maxSeats" | "host" | "port" | "proxies" | "tokenSecretFile">,
+  web: Listening & Pick<BotsConfig, "sequencer" | "sponsor" | "ownsSequencer">,
+  { chainId, rollup }: { readonly chainId: number; readonly rollup: string },
+  directory: string,
+  store: BotsConfig["store"] = { sqlite: join(directory, "bots/bots.sqlite") },
+): BotsConfig {
+  const { sequencer, sponsor, ownsSequencer } = web;
+  const [keyFile, venue] = [join(directory, "bots/bots.key"), { chainId: BigInt(chainId), rollup }];
+  return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, store, venue };
 }
 
 const sponsorContracts = ({ contracts }: Deployed) => ({

@@ -28,6 +28,9 @@ export function siteData(site: SiteConfig): readonly DataItem[] {
     ...indexerData(site.indexer),
     ...database(nostr.store),
     ...database(site.identity.store),
+    plainFiles(site.bots.keyFile),
+    ...database(site.bots.store),
+    ...(site.web.store === undefined ? [] : database(site.web.store)),
     ...filesData(site.files),
     // The reverse proxy obtains a new certificate.
     rebuildable(join(directory, SITE_FILES.proxy)),

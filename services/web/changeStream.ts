@@ -31,11 +31,13 @@ const topicList = z
  *
  * A change is either a hint to refetch, or a table's state as reported by the sequencer. Clients verify that state like
  * any other data from the sequencer.
+ *
+ * @returns A function that reports a change to some topics.
  */
 export function addChangeStream(
   app: FastifyInstance,
   { indexer, sequencer, proxies }: Pick<WebConfig, "indexer" | "sequencer" | "proxies">,
-): void {
+): (topics: readonly string[]) => void {
   const [topicsOf, pagesOf] = [new Map<number, readonly string[]>(), new Map<string, Set<number>>()];
   const forget = (page: number): void => {
     for (const topic of topicsOf.get(page) ?? []) {
@@ -80,4 +82,5 @@ export function addChangeStream(
     clearInterval(timer);
     for (const part of [sockets, events, leaves]) part.close();
   });
+  return tell;
 }

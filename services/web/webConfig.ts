@@ -4,6 +4,7 @@ import type { Network } from "../../protocol/api/siteNetwork";
 import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 /** Folder of the built web app, both in a checkout and in a release archive. */
 export const WEB_APP_DIRECTORY = resolve(__dirname, "../../dist/web");
@@ -59,6 +60,10 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly nostr?: string;
   /** URL of the identity service. If absent, the login routes are not served. */
   readonly identity?: string;
+  /** URL of the bots service. If absent, `/bots` is not served. */
+  readonly bots?: string;
+  /** The database of invitations. If absent, `/invitations` is not served. */
+  readonly store?: StoreLocation;
   /** URL of the keeper. If absent, votes in secret polls are not relayed. */
   readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */

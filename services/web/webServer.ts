@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { BOTS_PATH } from "../../protocol/api/bots";
 import { SEATS_PATH } from "../../protocol/api/seats";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
@@ -24,6 +25,8 @@ import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import { addIdentityProxy } from "./identityProxy";
+import { addInvitations } from "./invitations/invitationRoutes";
+import { addLinkPreviews } from "./invitations/linkPreviews";
 import { addNostrTunnel } from "./nostrTunnel";
 import { restrictFilesOrigin } from "./origins";
 import type { WebConfig } from "./webConfig";
@@ -42,7 +45,7 @@ const YEAR_MS = 31_536_000_000;
  * Paths that allow cross-origin requests, so that a game developer's own website can use them. The sequencer and the
  * indexer set their own CORS headers.
  */
-const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc|tokens)\b/;
+const OPEN_PATHS = /^\/(network|games|lobby|bots|invitations|sponsor|rpc|tokens)\b/;
 
 /** Returns the web app's response headers. It may load pictures, files and boards from `filesOrigin`, but no code. */
 const appHeaders = (filesOrigin = "") => ({
@@ -139,7 +142,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
   if (config.tokenSecretFile !== undefined)
     addTokenRoutes(app, new TokenIssuer(loadTokenSecret(config.tokenSecretFile), config, clock));
-  addChangeStream(app, config);
+  const notify = addChangeStream(app, config);
+  addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify }), clock);
   addLobby(app, config, clock);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };
@@ -161,6 +165,7 @@ async function addUpstreams(app: FastifyInstance, config: WebConfig, clock: Cloc
   await forward(app, "/rollup", sequencer, { clock, log, passesToken: config.ownsSequencer === true });
   const upstreams = { "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, ownService);
+  if (config.bots !== undefined) await forward(app, BOTS_PATH, config.bots, ownService);
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
   // The keeper gets no token, because it would link a ballot to the voter's other requests.
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });

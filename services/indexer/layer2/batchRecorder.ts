@@ -35,7 +35,7 @@ interface RecorderDeps {
   readonly readers: RollupReaders;
   readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
-  readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days">;
+  readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days" | "bots">;
 }
 
 /**
@@ -89,7 +89,7 @@ export async function recordBatch(
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
-    if (invalidSegment === undefined) await recordResults(inner, endings);
+    if (invalidSegment === undefined) await recordResults(inner, endings, config.bots);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
     await inner.query("delete from indexer_entities where kind = 'replay' and id < ?", [
       replayId(daysAgo(config.replayDays), ""),

@@ -1,3 +1,4 @@
+import { includesBot, type BotRoster } from "../../../protocol/api/bots";
 import type { GameResult } from "../../../protocol/api/indexerApi";
 import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../changes";
@@ -29,9 +30,9 @@ const pointsOf = (shares: readonly number[], seat: number): number =>
 
 /**
  * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
- * posted batches.
+ * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent.
  */
-export async function recordResults(store: IndexerStore, endings: readonly Ending[]): Promise<void> {
+export async function recordResults(store: IndexerStore, endings: readonly Ending[], bots: BotRoster = {}): Promise<void> {
   const [first] = endings;
   if (first === undefined) return;
   const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
@@ -53,7 +54,7 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
     // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
-    if (new Set(seats).size < seats.length) continue;
+    if (new Set(seats).size < seats.length || includesBot({ bots }, seats)) continue;
     rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
   }
   await changes.write(store);

@@ -37,7 +37,7 @@ const whole = z
   .int()
   .min(1)
   .max(2 ** 32 - 1);
-const ticket = z.strictObject({
+export const ticket = z.strictObject({
   ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(MAX_PLAYERS) },
   ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
   room: z.string().max(80).optional(),
@@ -46,9 +46,11 @@ const ticket = z.strictObject({
     .max(MAX_PLAYERS)
     .optional(),
 });
+/** The fields by which a player signs a ticket. */
+export const signedBy = { account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) };
 const message = z.discriminatedUnion("type", [
   z.object({ type: z.literal("hello") }),
-  z.object({ type: z.literal("ticket"), ticket, account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) }),
+  z.object({ type: z.literal("ticket"), ticket, ...signedBy }),
   z.object({ type: z.literal("seated"), session: whole }),
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
@@ -114,7 +116,7 @@ export function addLobby(
   });
 }
 
-const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
+export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
   new SequencerApi(sequencer, fetchFor(ownsSequencer ? source : anonymousClient(source.ip)));
 
 /**
@@ -134,7 +136,7 @@ async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<C
  * Checks that a matchmaking ticket is signed by one of the account's keys, and that this key may play the game and can
  * pay the wager. Throws if the sequencer is unavailable.
  */
-async function check(
+export async function check(
   upstreams: Upstreams,
   source: Client,
   challenge: string,

@@ -6,7 +6,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { ROLES } from "../../../deploy/roles/roles";
-import { ticTacToeAt, playBotMatch } from "../../../devnet/traffic/bots";
+import { ticTacToeAt, playScriptedMatch } from "../../../devnet/traffic/scriptedPlayer";
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
 import { createLinkedToken } from "../../../devnet/tokens";
@@ -123,7 +123,7 @@ describe("The explorer", () => {
     await mined(manager().schedule(remote.deployment.gateway, unpause(), 0));
     arrived = await sendGold();
     // The lobby gives players ten seconds to sit down, so nothing else keeps this process busy meanwhile.
-    const guests = await playBotMatch(site.webApp.url);
+    const guests = await playScriptedMatch(site.webApp.url);
     await Promise.all([playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
     settled = await newest("SessionSettle", ({ seats }) => (seats as string[]).some((seat) => guests.includes(seat)));

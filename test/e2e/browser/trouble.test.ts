@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
-import { Bot } from "../../../devnet/traffic/bots";
+import { ScriptedPlayer } from "../../../devnet/traffic/scriptedPlayer";
 import type { MatchmakingTicket } from "../../../protocol/api/lobby";
 import { serverAt } from "../../../sdk/command/studio";
 import { ask } from "../../../sdk/site/server";
@@ -82,7 +82,7 @@ describe("A player in trouble", () => {
   it("finishes a game while the web server is gone [SEAT-2]", async () => {
     const site = serverAt(local.webApp.url);
     const [free] = tablesOffered(await ask(site, "/games/tic-tac-toe"), 2, { max: 0n, fast: 0n });
-    const [bots, sitting] = [[] as Bot[], [] as Promise<void>[]];
+    const [bots, sitting] = [[] as ScriptedPlayer[], [] as Promise<void>[]];
     while (bots.length < 2) {
       let seated = (): void => undefined;
       sitting.push(new Promise((resolve) => (seated = resolve)));
@@ -90,7 +90,7 @@ describe("A player in trouble", () => {
         if (url.endsWith("/rollup/seats")) seated();
         return site.fetcher(url, init);
       };
-      bots.push(new Bot({ ...site, fetcher }, 300));
+      bots.push(new ScriptedPlayer({ ...site, fetcher }, 300));
     }
     const ticket = { ...(free as MatchmakingTicket), room: bots[0]?.address };
     const games = Promise.all(bots.map((bot) => bot.play(ticket, AbortSignal.timeout(60_000))));

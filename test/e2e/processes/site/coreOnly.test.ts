@@ -3,7 +3,7 @@ import { buildArtifacts } from "../../../../deploy/contracts";
 import { CORE_CONTRACTS } from "../../../../deploy/coreContracts";
 import { until } from "../../../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../../../devnet/site/playground";
-import { playBotMatch } from "../../../../devnet/traffic/bots";
+import { playScriptedMatch } from "../../../../devnet/traffic/scriptedPlayer";
 import { playOnLayer2 } from "../../../../devnet/traffic/layer2";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
@@ -27,9 +27,9 @@ describe("A site on a deployment without optional applications", function () {
       expect(deployment.deploymentFile.external).to.equal(undefined);
     }
 
-    // The bots play through the web server, and throw unless the game pays out the right amounts.
+    // The scripts play through the web server, and throw unless the game pays out the right amounts.
     const [players, { exits }] = await Promise.all([
-      playBotMatch(webApp.url),
+      playScriptedMatch(webApp.url),
       playOnLayer2(network, webApp.url, () => undefined, new AbortController().signal),
     ]);
     expect(players).to.have.lengthOf(2);

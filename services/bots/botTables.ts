@@ -1,0 +1,154 @@
+import { randomUUID } from "node:crypto";
+import type { Kysely } from "kysely";
+import { configError } from "../../runtime/config/settings";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
+import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+import { Mutex } from "../../sdk/mutex";
+import type { KeyStore } from "../../sdk/site/playerAccount";
+
+/** The time after which another process takes over a table whose process has stopped. A turn lasts 60 seconds. */
+export const LEASE_MS = 10_000;
+/** The time after which bots abandon a game, so that a player who stalls cannot hold their seats for days. */
+export const MAX_GAME_MS = 2 * 3_600_000;
+const TABLES_PER_CLIENT = 3;
+/** The part of all seats that the players at one IP address can hold together. */
+const ADDRESS_SHARE = 1 / 4;
+
+/** A table at which bots play. */
+export interface BotTable {
+  /** The session ID in decimal, and the session's leaf index. */
+  readonly opening: string;
+  readonly leaf: bigint;
+  /** The number of seats that the table counts as against `maxSeats`. */
+  readonly weight: bigint;
+  /** The client that asked for the bots: the key of its limits, that of its IP address, and that address itself. */
+  readonly client: string;
+  readonly address: string;
+  readonly ip: string;
+  /** The process that plays the table, and when its lease ends. Times are in Unix milliseconds. */
+  readonly runner: string;
+  readonly lease_until: bigint;
+  readonly ends_at: bigint;
+  /** The bots' unconfirmed moves and secrets, as a JSON object. */
+  readonly saved: string;
+}
+
+export interface BotsDatabase {
+  bot_tables: BotTable;
+  /** The address of the first bot, which identifies the key file. */
+  bot_keys: { id: bigint; owner: string };
+}
+
+export const BOTS_SCHEMA: StoreSchema = {
+  title: "The bots service's database",
+  versionTable: "bots_schema_version",
+  migrations: [
+    {
+      name: "1.0",
+      statements: [
+        "create table if not exists bot_keys (id bigint primary key, owner text not null)",
+        `create table if not exists bot_tables (opening text primary key, leaf bigint not null, weight bigint not null,
+          client text not null, address text not null, ip text not null, runner text not null,
+          lease_until bigint not null, ends_at bigint not null, saved text not null)`,
+      ],
+    },
+  ],
+};
+
+/**
+ * Migrates the database, and checks that this process has the same bots as the others that share it.
+ * @throws CONFIG_INVALID if it has other bots, which the other machines would count as people.
+ */
+export async function openBotTables(engine: SqlEngine<BotsDatabase>, owner: string, keyFile: string): Promise<void> {
+  await migrate(engine, BOTS_SCHEMA);
+  const adding = engine.db.insertInto("bot_keys").values({ id: 1n, owner });
+  await adding.onConflict((conflict) => conflict.doNothing()).execute();
+  const known = await engine.db.selectFrom("bot_keys").select("owner").executeTakeFirstOrThrow();
+  if (known.owner === owner) return;
+  throw configError([
+    `bots: ${keyFile} is not the key file that this site's database was created with. ` +
+      "Copy that file from another machine of the site or from a backup, and restart the site.",
+  ]);
+}
+
+/** Stores the tables at which a site's bots play, and leases each of them to one process at a time. */
+export class BotTables {
+  private readonly runner = randomUUID();
+  private readonly admissions = new Mutex();
+
+  constructor(
+    private readonly db: Kysely<BotsDatabase>,
+    private readonly maxSeats: number,
+    private readonly clock: Pick<Clock, "now">,
+  ) {}
+
+  /**
+   * Adds a table, and leases it to this process. Returns undefined if it was added before.
+   * @throws TOO_MANY_BOT_GAMES if the client has too many tables, or BOTS_BUSY if its address or the site has.
+   */
+  add(table: Pick<BotTable, "opening" | "leaf" | "weight" | "client" | "address" | "ip">) {
+    return this.admissions.runExclusive(async (): Promise<BotTable | undefined> => {
+      const all = await this.db.selectFrom("bot_tables").select(["opening", "weight", "client", "address"]).execute();
+      if (all.some(({ opening }) => opening === table.opening)) return undefined;
+      if (all.filter(({ client }) => client === table.client).length >= TABLES_PER_CLIENT)
+        throw new HttpError(429, "TOO_MANY_BOT_GAMES", "Finish one of your games against bots first.");
+      const seatsOf = (tables: typeof all): number =>
+        Number(tables.reduce((sum, { weight }) => sum + weight, table.weight));
+      const neighbors = all.filter(({ address }) => address === table.address);
+      if (seatsOf(all) > this.maxSeats || seatsOf(neighbors) > ADDRESS_SHARE * this.maxSeats)
+        throw new HttpError(503, "BOTS_BUSY", "All bots are busy. Try again in a minute.");
+      return this.db
+        .insertInto("bot_tables")
+        .values({ ...table, ...this.lease(), ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved: "{}" })
+        .onConflict((conflict) => conflict.doNothing())
+        .returningAll()
+        .executeTakeFirst();
+    });
+  }
+
+  /** Deletes expired tables, renews this process's leases and takes over lapsed ones. Returns this process's tables. */
+  async claim(): Promise<readonly BotTable[]> {
+    const now = BigInt(this.clock.now());
+    await this.db.deleteFrom("bot_tables").where("ends_at", "<=", now).execute();
+    return this.db
+      .updateTable("bot_tables")
+      .set(this.lease())
+      .where((where) => where("runner", "=", this.runner).or("lease_until", "<=", now))
+      .returningAll()
+      .execute();
+  }
+
+  /** Ends this process's leases, so that the next process continues its games at once. */
+  async release(): Promise<void> {
+    await this.db.updateTable("bot_tables").set({ lease_until: 0n }).where("runner", "=", this.runner).execute();
+  }
+
+  async remove(opening: string): Promise<void> {
+    await this.db.deleteFrom("bot_tables").where("opening", "=", opening).execute();
+  }
+
+  /**
+   * Returns the store for a table's moves and secrets. Writing fails once another process holds the lease. A move is
+   * stored before it is signed, so two processes never commit to different secrets.
+   */
+  async storeOf(opening: string): Promise<KeyStore> {
+    const row = await this.db.selectFrom("bot_tables").select("saved").where("opening", "=", opening).executeTakeFirst();
+    let saved: Readonly<Record<string, string | undefined>> = JSON.parse(row?.saved ?? "{}");
+    const mutex = new Mutex();
+    const put = (name: string, value?: string): Promise<void> =>
+      mutex.runExclusive(async () => {
+        const next = { ...saved, [name]: value };
+        const update = this.db.updateTable("bot_tables").set({ saved: JSON.stringify(next) });
+        const own = update.where((where) => where.and({ opening, runner: this.runner }));
+        await own.returning("opening").executeTakeFirstOrThrow();
+        saved = next;
+      });
+    return { get: async (name) => saved[name], put, remove: (name) => put(name) };
+  }
+
+  private lease(): Pick<BotTable, "runner" | "lease_until"> {
+    return { runner: this.runner, lease_until: BigInt(this.clock.now() + LEASE_MS) };
+  }
+}

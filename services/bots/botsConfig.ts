@@ -1,0 +1,31 @@
+import * as z from "zod";
+import type { Listening } from "../../runtime/http/listen";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import type { L2Venue } from "../../sdk/layer2/l2Domain";
+
+/** Schema of the bots service's own settings, documented in `../config.example.yaml`. */
+export const botsSettings = z.strictObject({
+  maxSeats: z
+    .int("expected a whole number")
+    .min(40, "must be at least 40")
+    .max(2_000, "must be at most 2000")
+    .default(200),
+});
+
+/** Configuration of the bots service. Its keys control no funds. */
+export interface BotsConfig extends Readonly<z.output<typeof botsSettings>>, Listening {
+  /** Reverse proxies whose `X-Forwarded-For` is trusted. */
+  readonly proxies: readonly string[];
+  /** The file with the secret that signs the site's tokens. */
+  readonly tokenSecretFile: string;
+  /** The file with the secret from which the bots' keys are derived. */
+  readonly keyFile: string;
+  readonly store: StoreLocation;
+  readonly venue: L2Venue;
+  /** True if this site runs the sequencer. Another operator's sequencer never receives a token. */
+  readonly ownsSequencer: boolean;
+  /** URLs of the other services. */
+  readonly sequencer: string;
+  readonly sponsor: string;
+  readonly web: string;
+}

@@ -1,0 +1,76 @@
+import { Gauge, Registry } from "prom-client";
+import * as z from "zod";
+import { BOTS_PATH } from "../../protocol/api/bots";
+import { repeat } from "../../runtime/async/loop";
+import { clientOf } from "../../runtime/http/client";
+import { ClientRateLimit } from "../../runtime/http/clientLimits";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { parseRequest, rateLimited } from "../../runtime/http/httpError";
+import { listen } from "../../runtime/http/listen";
+import type { Started, Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
+import type { Clock } from "../../runtime/ports";
+import { openEngine } from "../../runtime/sql/openEngine";
+import { systemClock } from "../../runtime/systemClock";
+import { SdkError } from "../../sdk/errors";
+import { ServerError } from "../../sdk/site/server";
+import { BotHost, botsUnavailable } from "./botHost";
+import { loadBots } from "./botKeys";
+import type { BotsConfig } from "./botsConfig";
+import { BotTables, LEASE_MS, openBotTables, type BotsDatabase } from "./botTables";
+
+/** The rate at which a client can ask for games. */
+const RATE = { perSecond: 0.2, burst: 10, clientsPerAddress: 10 } as const;
+const CLAIM_MS = LEASE_MS / 5;
+const FOLLOW_MS = 400;
+
+const body = z.strictObject({ session: z.int().positive().max(0xffff_ffff) });
+
+/**
+ * Starts the bots service, and continues the games that were running when it stopped. Throws CONFIG_INVALID if the port
+ * is in use, or if the key file differs from that of the other machines that share the database.
+ */
+export async function startBots(config: BotsConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
+  const bots = new Map(loadBots(config).map((bot) => [bot.owner, bot]));
+  const engine = openEngine<BotsDatabase>(config.store, (error) => log.warn({ error }, "store connection failed"));
+  const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock), clock, log });
+  const [app, registry] = [createHttpApi(config.proxies, log, config.tokenSecretFile), new Registry()];
+  const tables: Gauge = new Gauge({
+    name: "bots_tables",
+    help: "Tables at which this process plays for the site's bots",
+    registers: [registry],
+    collect: () => tables.set(host.size),
+  });
+  serveMetrics(app, registry);
+  const rate = new ClientRateLimit(RATE, clock);
+  app.get("/health", async () => ({ alive: true }));
+  app.post(BOTS_PATH, async (request) => {
+    const [{ session }, client] = [parseRequest(body, request.body), clientOf(request)];
+    if (!rate.allows(client)) throw rateLimited();
+    await host.request(session, client).catch((error: unknown) => {
+      throw error instanceof SdkError || error instanceof ServerError ? botsUnavailable() : error;
+    });
+    return {};
+  });
+  const retries = { clock, maxBackoffMs: CLAIM_MS, onError: (error: unknown) => log.warn({ error }, "bots failed") };
+  const every =
+    (ms: number, step: () => unknown): Work =>
+    (signal) =>
+      repeat(async () => void (await Promise.all([step(), clock.sleep(ms, signal)])), retries, signal);
+  try {
+    await openBotTables(engine, [...bots.keys()][0] ?? "", config.keyFile);
+    return {
+      address: await listen(app, config, "bots.port"),
+      parts: [every(CLAIM_MS, () => host.claim()), every(FOLLOW_MS, () => host.follow())],
+      closables: [
+        { name: "api", close: () => app.close() },
+        { name: "bots", close: () => host.close() },
+        { name: "store", close: () => engine.close() },
+      ],
+    };
+  } catch (error) {
+    await engine.close();
+    throw error;
+  }
+}
