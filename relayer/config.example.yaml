@@ -177,6 +177,8 @@ chains:
 #     # less than an hour per move, so its players must trust this sequencer with their wagers. Assets that are not
 #     # listed cannot be wagered at fast tables.
 #     fastStakes: [{ asset: 0, stake: 0.01 }]
+#     # Set to false to seat players only at free tables. Games that have already started are played to their end.
+#     wagers: true
 #     # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
 #     # address. All clients at one address may send four times as many. This limit is checked first.
 #     perClient: 500

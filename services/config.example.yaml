@@ -57,6 +57,15 @@ chains:
 # If the wager is higher than this, the web app reveals a player's secret choice only after the validators have
 # certified all players' commitments. Each reveal then has to wait for a batch.
 # certifiedAbove: 0.1
+# Set `enabled` to false to offer only free tables. The lobby and this site's sequencer then reject every wager. With
+# `minimumAge`, players must confirm that they have reached that age before their first wager.
+# See docs/guides/operate/host-site.md#restrict-wagers.
+# e.g. wagers: { enabled: true, minimumAge: 18 }
+
+# Links in the web app's footer. `terms` is your terms of use, and `contact` is an email address or a URL.
+# `developerGuide` and `source` are the URLs of the guide for game developers and of the source code. Without these two,
+# the footer links to short sections of the help page.
+# e.g. links: { terms: "https://example.com/terms", contact: help@example.com }
 
 # IDs of the sample games. Defaults to the games that the sponsor's account has registered.
 # e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5 }

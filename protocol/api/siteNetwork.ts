@@ -29,6 +29,17 @@ export interface Tournament {
   readonly until: number;
 }
 
+/** An operator's restrictions on wagers. */
+export interface WagerRules {
+  /** False if the site offers only free tables. */
+  readonly enabled: boolean;
+  /** The age in years that players must confirm before their first wager, if there is one. */
+  readonly minimumAge?: number | undefined;
+}
+
+/** The URLs that an operator has configured for the web app's footer. `contact` may be a `mailto:` URL. */
+export type SiteLinks = Readonly<Partial<Record<"terms" | "contact" | "developerGuide" | "source", string | undefined>>>;
+
 /** The configuration of a running site and its rollup, as returned by `GET /network`. */
 export interface ReadyNetwork {
   /** Distinguishes this response from that of a local network that is still starting. */
@@ -47,6 +58,9 @@ export interface ReadyNetwork {
   readonly isTestnet: boolean;
   /** The maximum wager per player at a table, in wei, as a decimal string. */
   readonly stake: string;
+  /** The operator's restrictions on wagers. If it is absent, there are none. */
+  readonly wagers?: WagerRules;
+  readonly links?: SiteLinks;
   /** The fixed part of the sponsor's fee for a fast withdrawal, in wei, as a decimal string. */
   readonly exitFee: string;
   /**
@@ -80,6 +94,13 @@ export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
 }
 
 export type Network = StartingNetwork | ReadyNetwork;
+
+/** Returns the largest wager that a site offers, in wei. It is 0 if the operator has turned wagers off. */
+export const maxWager = (network: Network): bigint => (allowsWager(network, network.stake) ? BigInt(network.stake) : 0n);
+
+/** Returns false if `stake`, in wei, is above 0 and the site's operator has turned wagers off. */
+export const allowsWager = (network: Network, stake: bigint | string): boolean =>
+  BigInt(stake) === 0n || network.state !== "ready" || network.wagers?.enabled !== false;
 
 /** The sponsor service's response to `GET /sponsor/fast-withdrawals`. */
 export interface FastWithdrawalLimit {

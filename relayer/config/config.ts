@@ -79,6 +79,8 @@ export interface SequencerConfig {
    * The maximum wager at a fast table (one with turns shorter than an hour), by asset, in the asset's smallest unit.
    */
   readonly fastStakes: ReadonlyMap<number, bigint>;
+  /** If false, the sequencer seats players only at free tables. The default is true. */
+  readonly wagers?: boolean | undefined;
   /** The maximum number of transactions per second from one client. An IP address may send four times as many. */
   readonly perClient: number;
   readonly threads: number;

@@ -166,6 +166,7 @@ export const sequencerSchema = z.strictObject({
       }),
     )
     .default([{ asset: 0, stake: 0.01 }]),
+  wagers: z.boolean("Expected true or false").default(true),
   perClient: whole(1, 1_000_000).default(500),
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),

@@ -1,6 +1,6 @@
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import type { TableSettings } from "../../protocol/api/lobby";
-import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { maxWager, type ReadyNetwork } from "../../protocol/api/siteNetwork";
 import type { HostMessage } from "../../protocol/game/tableProtocol";
 import { BoardHost } from "../board/host";
 import type { SessionId } from "../layer2/terms";
@@ -78,7 +78,7 @@ export class EngineSeat {
     try {
       const fast = await fastStake(player.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
-        max: BigInt(network.stake),
+        max: maxWager(network),
         fast,
       });
       const settings = offered.find(

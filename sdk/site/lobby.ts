@@ -66,6 +66,7 @@ export interface Seeking {
  * - `BUSY`: the lobby cannot take the ticket now, for example because the player is already joining a match.
  * - `REPLACED`: a newer ticket of the same player replaced this one.
  * - `TOO_SLOW`: the player did not take the seat in time.
+ * - `WAGERS_DISABLED`: the ticket has a wager, and the site offers only free tables.
  * @throws `SdkError` if a layer 2 transaction fails. See `L2Account.send`.
  * @example
  * ```ts

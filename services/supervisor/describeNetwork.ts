@@ -86,6 +86,8 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     tournaments: site.tournaments.map(({ gameId, ...times }) => {
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
     }),
+    wagers: site.wagers,
+    links: site.links,
     passkeyDomain: site.web.passkeyDomain,
     filesOrigin: site.filesOrigin,
     // If two tokens have the same symbol, the later one is used.

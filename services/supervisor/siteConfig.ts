@@ -60,6 +60,21 @@ const tournament = z
     return { gameId: game, from: start, until: start + 60 * minutes };
   });
 
+const wagers = z.strictObject({
+  enabled: z.boolean("expected true or false").default(true),
+  minimumAge: z.int("expected an age in years, such as 18").min(1).max(99).optional(),
+});
+
+const link = z.url({ protocol: /^https$/, error: "expected a URL that starts with https://" }).max(300);
+const links = z.strictObject({
+  terms: link.optional(),
+  contact: z
+    .union([link, z.email().transform((email) => `mailto:${email}`)], "expected an email address or an https:// URL")
+    .optional(),
+  developerGuide: link.optional(),
+  source: link.optional(),
+});
+
 export const siteChainSchema = chains.element.extend({
   ...{ title: label.optional(), nativeSymbol: label.optional(), walletRpc: httpUrl.optional() },
   visitorRpcUrl: httpUrl.optional(),
@@ -67,7 +82,7 @@ export const siteChainSchema = chains.element.extend({
 });
 
 const ownSequencer = sequencerSchema
-  .omit({ directory: true, origin: true })
+  .omit({ directory: true, origin: true, wagers: true })
   .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies });
 
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
@@ -81,6 +96,8 @@ export const siteSchema = z.strictObject({
   postgres,
   stake: nativeAmount.transform(floorAmount).prefault(0.001),
   certifiedAbove: nativeAmount.prefault(0.1),
+  wagers: wagers.prefault({}),
+  links: links.prefault({}),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
@@ -121,7 +138,7 @@ export type SiteGames = Readonly<Record<GameName, number>>;
  */
 export interface SiteConfig extends Pick<
   SiteFile,
-  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
+  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "wagers" | "links" | "logLevel"
 > {
   readonly path: string;
   readonly directory: string;
@@ -329,7 +346,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
     const sequencer =
-      "batch" in given ? { ...given, origin: file.origin, directory: join(directory, name, "log") } : undefined;
+      "batch" in given ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") } : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(

@@ -21,6 +21,7 @@ export type RejectionCode =
   | "RULES_REJECTED"
   | "GAME_RETIRED"
   | "STAKE_TOO_HIGH"
+  | "WAGERS_DISABLED"
   | "TABLES_FULL"
   | "RATE_LIMITED"
   | "L1_UNAVAILABLE"
@@ -65,6 +66,7 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   GAME_RETIRED: "The game is retired and accepts no new wagers.",
   STAKE_TOO_HIGH:
     "The wager exceeds this sequencer's limit for fast tables. Lower the wager, or allow at least an hour per move.",
+  WAGERS_DISABLED: "This sequencer's operator has turned wagers off. Play at a table with a wager of 0.",
   TABLES_FULL:
     "The sequencer cannot reserve capacity for another table right now. Wait, allow more time per move, or " +
     "stake COS.",

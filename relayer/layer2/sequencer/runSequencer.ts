@@ -198,6 +198,7 @@ export function optionsOf(
     mempool: config.mempool,
     quotas,
     fastStakes: config.fastStakes,
+    wagers: config.wagers,
     receipts: config.receipts,
     isProbed: config.origin !== undefined,
     stallMs: STALL_MS,

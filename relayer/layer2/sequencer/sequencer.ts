@@ -38,6 +38,8 @@ export interface SequencerOptions extends SealerOptions {
   readonly quotas: QuotaTerms;
   /** Maximum wager at a fast table, by asset. The limit is 0 for assets that are not listed. */
   readonly fastStakes: ReadonlyMap<number, bigint>;
+  /** If false, no seat is taken at a table with a wager. The default is true. */
+  readonly wagers?: boolean | undefined;
   /** Maximum number of receipts cached in memory. */
   readonly receipts: number;
   /** If true, timeouts run only while `probed` reports that players can reach the sequencer. */
@@ -436,7 +438,7 @@ export class Sequencer {
       const isHeld =
         transaction.kind === "SessionTimeout" && !this.allowsTimeout(recovered, transaction.session, header);
       const state = { leaf, clock: header.time, reservations };
-      const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options.fastStakes);
+      const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options);
       if (seat !== undefined && "code" in seat) {
         candidate.charge(0n, false);
         return { hash, rejected: seat };

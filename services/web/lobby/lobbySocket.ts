@@ -4,6 +4,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
+import { allowsWager } from "../../../protocol/api/siteNetwork";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
@@ -61,7 +62,7 @@ type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
  */
 export function addLobby(
   app: FastifyInstance,
-  config: Upstreams & Pick<WebConfig, "proxies">,
+  config: Upstreams & Pick<WebConfig, "proxies"> & Partial<Pick<WebConfig, "network">>,
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
@@ -81,6 +82,8 @@ export function addLobby(
     }
     if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
     challenges.set(client, undefined);
+    if (config.network && !allowsWager(config.network(), given.ticket.stake))
+      return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") send(client, { type: "rejected", error: queuedPlayer });
     else lobby.add(client, queuedPlayer);

@@ -56,6 +56,19 @@ describe("A site's file", () => {
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
   });
 
+  it("passes the wager switch to its own sequencer", () => {
+    const sites = [load(), load({ wagers: { enabled: false } })];
+    expect(sites.map(({ sequencer }) => sequencer?.rollup?.sequencer?.wagers)).to.deep.equal([true, false]);
+    expect(rejected({ wagers: { minimumAge: "adult" } })).to.deep.equal(["wagers.minimumAge"]);
+  });
+
+  it("accepts only HTTPS links and email addresses for the footer", () => {
+    const links = { terms: "https://example.com/terms", contact: "help@example.com" };
+    expect(load({ links }).links).to.deep.equal({ ...links, contact: "mailto:help@example.com" });
+    for (const key of ["terms", "contact", "source", "developerGuide"])
+      expect(rejected({ links: { [key]: "javascript:alert(1)" } })).to.deep.equal([`links.${key}`]);
+  });
+
   it("runs no sequencer if it names another site's", () => {
     const site = load({ sequencer: "http://10.0.0.1:7482/" });
     expect(servicesOf(site).map(({ name }) => name)).not.to.include("sequencer");

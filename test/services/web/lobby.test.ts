@@ -241,6 +241,30 @@ describe("The lobby's socket", () => {
       },
     ));
 
+  it("rejects a ticket with a wager if the operator has turned wagers off, and still matches free ones", () =>
+    withScene(
+      () => ({ state: new Uint8Array(3) }),
+      1_000n,
+      async ({ baseUrl }) => {
+        const app = fastify({ forceCloseConnections: true });
+        app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
+        const network = () => ({ ...site.network, state: "ready" as const, wagers: { enabled: false } });
+        addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [], network }, systemClock);
+        const site = await enterSite(app, baseUrl);
+        const { signal } = new AbortController();
+        const seek = (stake: string) =>
+          site.guests.map((player) =>
+            findTable({ server: site.server, player, ticket: { ...TICKET, stake }, signal }).then(
+              () => "seated",
+              ({ code }: { code: string }) => code,
+            ),
+          );
+        const outcomes = [await Promise.all(seek("1")), await Promise.all(seek("0"))];
+        await app.close();
+        expect(outcomes).to.deep.equal([Array(2).fill("WAGERS_DISABLED"), Array(2).fill("seated")]);
+      },
+    ));
+
   it("keeps a guest in the queue if the opener leaves just before the guest sits down", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),

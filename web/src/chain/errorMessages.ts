@@ -51,6 +51,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   RULES_REJECTED: t("That move is not allowed."),
   WRONG_TIME: t("This table has expired, or games are paused. Choose a game again."),
   GAME_RETIRED: t("This game no longer accepts wagers."),
+  WAGERS_DISABLED: t("This site offers only free games. Choose a free table."),
   OVER_BUDGET: t("This browser has reached its spending limit. Try again to renew it."),
   FORGED: t("The game server rejected this browser’s key. Reload the page."),
   KEY_EXPIRED: t("Your session has expired. Try again to renew it."),

@@ -1,5 +1,6 @@
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { TableSettings } from "../../../protocol/api/lobby";
+import { maxWager } from "../../../protocol/api/siteNetwork";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { fastStake, isFast, tablesOffered } from "../../../sdk/site/tableSettings";
 import { money, network, readyNetwork, server } from "./networkState";
@@ -14,7 +15,7 @@ export function useOffered(game: HostedGame, seats: number): readonly TableSetti
   const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
   const { value, failure } = useCachedQuery("fast stake", read);
   if (network.value === undefined || (value ?? failure) === undefined) return undefined;
-  return tablesOffered(game, seats, { max: BigInt(network.value.stake), fast: value ?? 0n });
+  return tablesOffered(game, seats, { max: maxWager(network.value), fast: value ?? 0n });
 }
 
 export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>

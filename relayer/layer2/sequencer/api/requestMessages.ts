@@ -1,4 +1,5 @@
 import { ZeroAddress, getBytes, isHexString } from "ethers";
+import { MAX_EXCLUDED } from "../../../../protocol/api/activity";
 import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions";
 import * as z from "zod";
 import { uint64, wholeNumber } from "../../../../runtime/json";
@@ -48,6 +49,17 @@ const decimal = z
   .transform((value) => BigInt(value));
 export const offersQuery = page.extend({ id: decimal });
 export const marketsQuery = z.strictObject({ id: decimal });
+export const activityQuery = z.strictObject({
+  exclude: z
+    .string()
+    .default("")
+    .transform((list) => list.toLowerCase().split(",").filter(Boolean))
+    .pipe(
+      z
+        .array(z.string().regex(/^0x[0-9a-f]{40}$/, "Expected a 20-byte address, 0x-prefixed"))
+        .max(MAX_EXCLUDED, `Expected at most ${MAX_EXCLUDED} addresses`),
+    ),
+});
 export const proofQuery = z.strictObject({
   at: z.enum(["posted", "final"], "Expected posted or final").default("final"),
 });

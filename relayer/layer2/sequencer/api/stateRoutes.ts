@@ -1,5 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
+import { ACTIVITY_PATH } from "../../../../protocol/api/activity";
 import { encodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import { counterOf } from "../../../../protocol/layer2/transactions/signing";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
@@ -7,7 +8,7 @@ import type { Sequencer } from "../sequencer";
 import type { Page } from "../execution/ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
-import { PAGE, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
+import { PAGE, activityQuery, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
 import { requireScope, senderOf } from "./seatLane";
 
 /** Returns the pending state; throws BUSY while the sequencer recovers it. */
@@ -76,6 +77,10 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
   api.get("/rollup/games", async () => ({
     games: stateOf(sequencer).index.games.map((index) => leafJson(index, leafAt(index))),
   }));
+
+  api.get(ACTIVITY_PATH, async ({ query }) =>
+    stateOf(sequencer).index.running.summary(new Set(parseRequest(activityQuery, query).exclude)),
+  );
 
   api.get("/rollup/markets", async (request) => {
     const { id } = parseRequest(marketsQuery, request.query);

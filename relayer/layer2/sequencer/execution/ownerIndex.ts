@@ -1,7 +1,10 @@
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { itemOf } from "../../../../protocol/game/assetId";
-import { NO_ADDRESS, type Leaf, type LeafOf, type SessionKey } from "../../../../protocol/layer2/ledger/leaves";
+import { bytesToHex } from "../../../../protocol/hex";
+import { tableName } from "../../../../protocol/layer2/tableName";
+import { NO_ADDRESS, RUNNING, type Leaf, type LeafOf, type SessionKey } from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "./draft";
+import { RunningTables } from "./runningTables";
 
 /** Map key of an address. */
 export const addressKey = (address: Uint8Array): string =>
@@ -84,7 +87,7 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
       same(address, before.keys[slot]?.address ?? NO_ADDRESS);
     return same(before.owner, after.owner) && after.keys.every(isSameKey);
   }
-  if (before.kind === "Session" && after.kind === "Session") return before.joined === after.joined;
+  if (before.kind === "Session" && after.kind === "Session") return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
   if (before.kind === "Item" && after.kind === "Item") {
     return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
   }
@@ -103,6 +106,7 @@ type Way = "add" | "remove";
  * parties cannot grow any of a player's other lists.
  */
 export class OwnerIndex {
+  readonly running = new RunningTables();
   private readonly accounts = new Lists<string>();
   /** Accounts that have a session key, by owner. */
   private readonly keyed = new Lists<string>();
@@ -146,6 +150,7 @@ export class OwnerIndex {
     const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
     for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
       lists.clear();
+    this.running.clear();
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
       if (found !== undefined) this.link(index, found, "add");
@@ -245,7 +250,7 @@ export class OwnerIndex {
         for (const { balance } of leaf.seats.slice(0, leaf.joined)) {
           this.sessions[way]((this.leaf(balance) as LeafOf<"Balance">).account, index);
         }
-        return;
+        return way === "add" && leaf.phase === RUNNING ? this.noteStart(index, leaf) : this.running.end(index);
       case "Game":
         return this.gameLeaves[way]("all", index);
       case "Market":
@@ -255,6 +260,17 @@ export class OwnerIndex {
       case "MarketExit":
         return;
     }
+  }
+
+  private noteStart(index: number, { game, seats, joined, opening }: LeafOf<"Session">): void {
+    const owners = seats.slice(0, joined).flatMap(({ balance }) => {
+      const held = this.leaf(balance);
+      const account = held?.kind === "Balance" ? this.leaf(held.account) : undefined;
+      return account?.kind === "Account" ? [bytesToHex(account.owner)] : [];
+    });
+    const played = this.leaf(game);
+    if (played?.kind === "Game")
+      this.running.start(index, { gameId: Number(played.gameId), name: tableName({ index, opening }), owners });
   }
 
   private rank(index: number, { asset, amount }: LeafOf<"Balance">, owner: Uint8Array, way: Way): void {

@@ -1,13 +1,14 @@
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
-import { type LeafOf, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { ACTIVITY_PATH, type Activity } from "../../../../../protocol/api/activity";
+import { FREE_SEAT, WAITING, type LeafOf, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
 import { stateRoutes } from "../../../../../relayer/layer2/sequencer/api/stateRoutes";
 import { OwnerIndex } from "../../../../../relayer/layer2/sequencer/execution/ownerIndex";
 import { SequencerApi } from "../../../../../sdk/layer2/sequencerApi";
 import { L2Account } from "../../../../../sdk/layer2/l2Account";
-import { runningSession } from "../../../../support/layer2/sequencerScene";
+import { gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 import { player } from "../../../../support/layer2/ledger";
 
 const GIFTS = 1_000;
@@ -94,6 +95,45 @@ describe("what the sequencer shows of its state", () => {
     expect(decoded).to.equal(0);
     index.update([{ index: sessions[0]!, before: leaves[sessions[0]!], after: undefined }]);
     expect(await get(url)).to.deep.equal({ sessions: sessions.slice(1) });
+  });
+
+  it("counts each person at a running table once, and never an excluded bot or a waiting player", async () => {
+    const seatOf = (who: number) => {
+      const account = append({ kind: "Account", owner: player(who).address, nonce: 0n, keys: [] });
+      return { ...FREE_SEAT, balance: append({ kind: "Balance", account, asset: 0, amount: 0n }) };
+    };
+    const ownerOf = (who: number): string => hexlify(player(who).address);
+    const [ada, bob, bot] = [1, 2, 3];
+    const [heist, dice] = [append(gameLeaf(1)), append({ ...gameLeaf(1), gameId: 2n })];
+    const put = (at: number, after: Leaf | undefined): number => {
+      const before = leaves[at];
+      leaves[at] = after;
+      index.update([{ index: at, before, after }]);
+      return at;
+    };
+    const table = (game: number, ...players: number[]) => ({ ...runningSession(game), seats: players.map(seatOf) });
+    const add = (leaf: Leaf): number => put(leaves.length, leaf);
+    const activity = async () => (await api.inject(`${ACTIVITY_PATH}?exclude=${ownerOf(bot)}`)).json<Activity>();
+    const counts = async () => {
+      const { players, games } = await activity();
+      return [players, ...games.map((game) => `${game.gameId}: ${game.players}`)];
+    };
+    const [first, second] = [add(table(heist, ada, bot)), add(table(dice, ada, bot))];
+    const full = table(heist, bob, ada);
+    const third = add({ ...full, joined: 1, phase: WAITING });
+    expect(await counts()).to.deep.equal([1, "1: 1", "2: 1"]);
+    put(third, full);
+    index.rebuild(leaves.length);
+    decoded = 0;
+    expect([await counts(), decoded]).to.deep.equal([[2, "1: 2", "2: 1"], 0]);
+    for (const ended of [third, second]) put(ended, undefined);
+    expect(await counts()).to.deep.equal([1, "1: 1", "2: 0"]);
+    const owners = [ada, bot].map(ownerOf);
+    expect((await activity()).games.map((game) => game.table)).to.deep.equal([
+      { name: `${first}-1`, owners, isRunning: true },
+      { name: `${second}-1`, owners, isRunning: false },
+    ]);
+    expect((await api.inject(`${ACTIVITY_PATH}?exclude=bot`)).statusCode).to.equal(400);
   });
 
   it("lists an account first, and under its key, while it has one", () => {

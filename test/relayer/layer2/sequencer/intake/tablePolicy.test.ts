@@ -23,6 +23,18 @@ describe("a sequencer's conditions for a seat", () => {
     expect(codes).to.deep.equal(["STAKE_TOO_HIGH", "taken", "taken"]);
   });
 
+  it("allow only free tables if wagers are off, however the table was opened", async () => {
+    await scene.stop();
+    scene = await SequencerScene.open(2, { wagers: false }, 1_000_000);
+    const [wagered, session] = [{ moveSeconds: 3_600, stake: 1n }, scene.game + 1];
+    const body = encodeTransaction(scene.opening(0, wagered));
+    scene.chain.enqueue({ kind: "Forced", sender: player(0).address, body });
+    await scene.reaches(session, { kind: "Session" });
+    const joined = await scene.send(1, scene.joining(session, balanceOf(1)));
+    const opened = [await open(wagered), await open({ ...wagered, moveSeconds: 60 }), await open({ stake: 0n })];
+    expect([joined, ...opened]).to.deep.equal(["WAGERS_DISABLED", "WAGERS_DISABLED", "WAGERS_DISABLED", "taken"]);
+  });
+
   it("let a table wait for 25 hours at most", async () => {
     const startBy = scene.chain.time + 25n * 3_600n;
     expect([await open({ startBy: startBy + 1n }), await open({ startBy })]).to.deep.equal(["WRONG_TERMS", "taken"]);
