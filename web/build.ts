@@ -20,6 +20,7 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
+const INBOX_SOURCES = /features.(inbox.(InboxWatch|sources)|\w+.inbox)\.tsx?$/;
 /**
  * Groups of modules that always load together, and therefore compress better as one chunk. Groups are filled in this
  * order, and by default each also includes its modules' imports.
@@ -29,6 +30,8 @@ const CHUNKS = [
   { name: "shell", test: /src.app.start\.tsx/ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
+  { name: "inbox", test: INBOX_SOURCES, includeDependenciesRecursively: false },
+  { name: "directory", test: /features.(directory.(AppsPage|coreEntries)|\w+.directory)\.tsx?$/, includeDependenciesRecursively: false },
   { name: "three", test: /node_modules.three./ },
 ];
 

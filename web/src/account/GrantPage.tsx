@@ -14,6 +14,7 @@ import { exactText, momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../chain/useAction";
 import { l2Signer } from "../chain/layer2";
 import { AccountFrame, type AccountProps } from "./AccountFrame";
+import { requireWagerAllowed } from "./wagerRules";
 
 const DAY_SECONDS = 86_400;
 const REJECTIONS: Readonly<Record<string, string>> = {
@@ -35,6 +36,7 @@ function Grant({ user }: AccountProps) {
   const { name } = localize(game.manifest);
   const action = async (): Promise<string> => {
     const budget = parseAmountOrZero(typed.value, nativeToken());
+    await requireWagerAllowed(address, budget);
     const expiry = await after(site.server, DAY_SECONDS);
     await review({
       ...{
@@ -58,7 +60,7 @@ function Grant({ user }: AccountProps) {
     <div class="column">
       <ActionForm look="primary" label={t("Authorize for 1 day")} action={action}>
         <Terms of={{ [t("Game")]: name }} />
-        {game.isListed && (
+        {game.isListed && site.network.wagers?.enabled !== false && (
           <AmountField
             label={t("Spending limit (leave empty for free games only)")}
             value={typed}

@@ -35,6 +35,13 @@ function SignIn({ done }: { readonly done: () => void }) {
 
 const passkeyDomain = (): string => requireNetwork().passkeyDomain ?? location.hostname;
 
+/** Creates a passkey and signs in with it. Returns false if this device has no passkeys that can hold an account. */
+export async function createPasskeyAccount(): Promise<boolean> {
+  const secret = hasPasskeys() ? await createPasskey(passkeyDomain()) : undefined;
+  if (secret !== undefined) await signInByPasskey(secret);
+  return secret !== undefined;
+}
+
 function Question({ go }: { readonly go: (step: Step) => void }) {
   const { isBusy, problem, run } = useAction();
   const site = currentSite.value;
@@ -47,10 +54,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
       );
     await signInByPasskey(secret);
   };
-  const create = async (): Promise<void> => {
-    const secret = hasPasskeys() ? await createPasskey(passkeyDomain()) : undefined;
-    return secret === undefined ? go("new words") : signInByPasskey(secret);
-  };
+  const create = async (): Promise<void> => void ((await createPasskeyAccount()) || go("new words"));
   return (
     <div class="stack" aria-busy={isBusy}>
       <p>{t("Already have an account? Sign in from any device.")}</p>
@@ -87,7 +91,7 @@ function KnownWords() {
  * Creates an account from a new recovery phrase, without a passkey. The address is not derived until the user has
  * confirmed their paper backup by entering two of the words.
  */
-function NewWords() {
+export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
   const words = useMemo(() => wordsOfEntropy(crypto.getRandomValues(new Uint8Array(16))), []);
   const [first, second] = useMemo(() => [0, 6].map((half) => half + Math.floor(6 * Math.random())), []) as [
     number,
@@ -102,6 +106,7 @@ function NewWords() {
         t("Those words do not match. View the recovery phrase again and check your copy."),
       );
     await signInByWords(words);
+    afterwards?.();
   };
   if (!isWritten.value) {
     return (

@@ -7,6 +7,7 @@ import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
+import { requireWagerAllowed } from "./wagerRules";
 import { nativeToken, money, requireNetwork, server } from "../chain/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
@@ -56,6 +57,7 @@ export async function becomePlayer(settings: TableSettings, signal: AbortSignal)
   void ensureToken(server);
   const owner = ownerOf(await signIn());
   if (signal.aborted) throw new UserFacingError("CANCELLED", t("Cancelled."));
+  await requireWagerAllowed(owner.address, stake);
   if (stake === 0n) return enter(server, ready, owner, store, stake);
   const [held, games, known] = await Promise.all([
     richestBalance(api, owner.address),

@@ -7,7 +7,8 @@ import { remembered } from "../account/remembered";
 import { useStanding } from "../account/standing";
 import { t } from "../ui/language";
 import { accountText } from "../account/knownNames";
-import { useReminders } from "../account/reminders";
+import { dueEntries } from "../account/dueEntries";
+import { Lazy } from "../ui/Lazy";
 
 /**
  * The balance is rounded down to a multiple of this many wei. A smaller amount, such as the one wei that opens an
@@ -15,13 +16,21 @@ import { useReminders } from "../account/reminders";
  */
 const SHOWN_WEI = 10n ** 12n;
 
-/** Shows the signed-in account in the page header, or a sign-in button if there is none. */
+const inboxWatch = async () => (await import("../features/inbox/InboxWatch")).InboxWatch;
+
+const AppsLink = () => (
+  <a class="icon-link" href="/apps" aria-label={t("All apps")} title={t("All apps")}>
+    <Icon name="apps" />
+  </a>
+);
+
+/** Shows the signed-in account and its inbox in the page header, or a sign-in button if there is none. */
 export function AccountBar() {
   const address = remembered.value?.address;
-  const [standing, reminders, hasFailed] = [useStanding().value, useReminders(), useSignal(false)];
+  const [standing, hasFailed] = [useStanding().value, useSignal(false)];
   if (address !== undefined) {
     const account = accountText(address);
-    const count = reminders.reduce((sum, reminder) => sum + reminder.count, standing?.tables.length ?? 0);
+    const count = dueEntries().length + (standing?.tables.length ?? 0);
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (
@@ -30,10 +39,20 @@ export function AccountBar() {
             {amountText(standing.nativeBalance - (standing.nativeBalance % SHOWN_WEI), nativeToken())}
           </a>
         )}
+        <AppsLink />
+        <a class="icon-link" href="/inbox" title={t("Inbox")} aria-live="polite">
+          <span class="visually-hidden">{t("Inbox")}</span>
+          <Icon name="bell" />
+          {count > 0 && (
+            <span key={count} class="count">
+              {count}
+            </span>
+          )}
+        </a>
+        {readyNetwork() && <Lazy key={address} isQuiet load={inboxWatch} props={{ account: address.toLowerCase() }} />}
         <a href="/account">
           <span class="visually-hidden">{t("Your account, {account}", { account })}</span>
           <Avatar address={address} />
-          {count > 0 && <span class="count">{count}</span>}
         </a>
       </div>
     );
@@ -47,6 +66,7 @@ export function AccountBar() {
   // Browsers do not retry a failed module import, so after a failure the button reloads the page.
   return (
     <div class="account">
+      <AppsLink />
       <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>
         {hasFailed.value ? t("Offline: reload") : t("Sign in")}
       </button>

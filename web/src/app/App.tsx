@@ -3,9 +3,8 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "./AccountBar";
-import { chatNote } from "../account/chatAccount";
 import { OpenTables } from "../features/play/OpenTables";
-import { Home } from "../features/play/pages/Home";
+import { Home } from "../features/home/Home";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
@@ -15,7 +14,7 @@ import { NoSuchPage } from "../ui/NoSuchPage";
 import { queries } from "../chain/queries";
 import { ROUTES, type PageRoute } from "./routes";
 import { currentTab, mainTabs } from "./tabs";
-import { LANGUAGES, choose, language } from "../ui/settings";
+import { Footer } from "./Footer";
 import { t } from "../ui/language";
 import { remembered } from "../account/remembered";
 import { deployedApps, shownApps } from "../chain/deployedApps";
@@ -27,17 +26,14 @@ function RoutePage({ route: { load, app }, id }: { readonly route: PageRoute; re
   return <Lazy key={path} load={load} props={{ id }} />;
 }
 
+/** The pages that show the player's open tables in their own layout. */
+const LISTS_OPEN_TABLES = ["/", "/inbox"];
+
 const PAGES = ROUTES.map((route) => {
   const Page = () => <RoutePage route={route} id={useRoute().params.id ?? ""} />;
   return <Route key={route.pattern} path={route.pattern} component={Page} />;
 });
 
-const notice = async () => (await import("../features/friends/Notice")).Notice;
-/**
- * Shows chat notifications if chat is enabled. It is a separate component so that the app shell does not re-render
- * whenever the chat read state changes.
- */
-const ChatNotice = () => (chatNote() === null ? null : <Lazy isQuiet load={notice} props={{}} />);
 /** The router matches only whole segments of a path, so a pattern with a prefix, such as `/@:id`, is matched here. */
 function OtherPage() {
   const [, prefix, id = ""] = /^\/(\W)([^/]+)$/.exec(useRoute().path) ?? [];
@@ -90,11 +86,10 @@ function Shell() {
       </a>
       <header>
         <a class="brand" href="/" translate={false}>
-          <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
+          <img src="/icon.svg" alt="" width="28" height="28" /> <span>COS GameNet</span>
         </a>
         <MainTabs />
         <AccountBar />
-        <ChatNotice />
       </header>
       {isUnavailable.value && (
         <p class="halt" role="alert">
@@ -105,37 +100,13 @@ function Shell() {
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
           <Banners />
-          <OpenTables />
+          {!LISTS_OPEN_TABLES.includes(path) && <OpenTables />}
           <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>
         <Toast path={path} />
       </main>
       <Footer />
     </>
-  );
-}
-
-function Footer() {
-  const now = network.value;
-  const others = Object.entries(LANGUAGES).filter(([tag]) => tag !== language());
-  return (
-    <footer>
-      <span>
-        {now?.name} {now?.state === "ready" && now.isTestnet && t("(testnet: funds have no value)")}
-      </span>
-      <a href="/explorer/roles">{t("Risks")}</a>
-      <a href="/explorer/operations">{t("Status")}</a>
-      <a href="/friends">{t("Friends")}</a>
-      <a href="/account">{t("Settings")}</a>
-      <a href="/licences.txt" target="_blank">
-        {t("Licences")}
-      </a>
-      {others.map(([tag, name]) => (
-        <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>
-          {name}
-        </button>
-      ))}
-    </footer>
   );
 }
 

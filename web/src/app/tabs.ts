@@ -8,7 +8,6 @@ const OTHER_TABS: readonly Tab[] = [
   { href: "/market", name: t("Market"), icon: "market" },
   { href: "/earn", name: t("Earn"), icon: "earn" },
   { href: "/wallet", name: t("Wallet"), icon: "wallet" },
-  { href: "/explorer", name: t("Explorer"), icon: "explorer" },
 ];
 
 const sectionOf = (path: string): string => `/${path.split("/")[1]}`;
@@ -24,6 +23,7 @@ export const mainTabs = (apps: readonly WebApp[]): readonly Tab[] => [
 export function currentTab(apps: readonly WebApp[], path: string): string {
   const section = sectionOf(path);
   if (/^\/(play|table)/.test(section)) return PLAY.href;
+  if (OTHER_TABS.some(({ href }) => href === section)) return section;
   const owner = apps.find(({ pages = {} }) => Object.keys(pages).map(sectionOf).includes(section));
   return owner?.tab?.href ?? owner?.parentTab ?? section;
 }

@@ -49,7 +49,9 @@ export interface WebApp {
   readonly links?: (contracts: OptionalContracts) => Readonly<Partial<Record<Menu, Links>>>;
   /** A notice above every page, for the account that is signed in. */
   readonly banner?: LoadComponent<{ readonly account: string }>;
-  readonly reminder?: Reminder;
+  readonly inbox?: () => Promise<InboxSource>;
+  /** Loads the application's entries on the "All apps" page. */
+  readonly directory?: () => Promise<readonly DirectoryEntry[]>;
   readonly nameService?: NameService;
   readonly wallet?: WalletExtension;
   readonly chat?: ChatExtension;
@@ -60,15 +62,39 @@ export interface WebApp {
   readonly tableBackdrop?: (location: { readonly pathname: string; readonly search: string }) => string | undefined;
 }
 
-/**
- * Reports the tasks that are due for an account. The page header shows their number, and the account page links to
- * them.
- */
-export interface Reminder {
+/** A link on the "All apps" page. */
+export interface DirectoryEntry {
+  readonly group: "play" | "money" | "community" | "network";
   readonly href: string;
-  /** Reads the number of tasks, and the seconds until that number next changes without an event. */
-  read(server: Server, account: string): Promise<{ readonly due: number; readonly nextSeconds?: number | undefined }>;
-  label(count: number): string;
+  readonly name: string;
+  /** One sentence that says what the page is for. */
+  readonly line: string;
+  /** The icon's SVG path, on a grid of 24 by 24. */
+  readonly icon: string;
+}
+
+/** Something that waits for the user, with a link to the page where they can act on it. */
+export interface InboxEntry {
+  readonly key: string;
+  readonly title: string;
+  readonly detail?: string;
+  readonly href: string;
+}
+
+/** Finds inbox entries for an account, whose address is given in lower case. */
+export interface InboxSource {
+  /** Returns the topics of the change stream after which the entries are read again. Sources are not polled. */
+  topics(account: string, contracts: OptionalContracts): readonly (string | undefined)[];
+  /**
+   * Reads the entries that the header counts, and the seconds until they next change without an event. It runs on every
+   * page, so it should load the code for reading contracts only once the indexer has reported a reason to.
+   */
+  due(account: string): Promise<{ readonly entries: readonly InboxEntry[]; readonly nextSeconds?: number | undefined }>;
+  /**
+   * Reads the entries that anyone can cause, such as invitations from strangers. They appear only on the inbox page and
+   * are not counted. They must not contain text that their sender chose.
+   */
+  unsolicited?(account: string): Promise<readonly InboxEntry[]>;
 }
 
 /**
@@ -83,6 +109,20 @@ export interface NameService {
   /** Fetches the names of the given lowercase addresses from the indexer. Accounts without a name are omitted. */
   namesOf(server: Server, accounts: readonly string[]): Promise<Readonly<Record<string, string>>>;
   loadResolver(): Promise<NameResolver>;
+  loadFreeNames(): Promise<FreeNames>;
+}
+
+/** The names that a site gives to its players at no cost. */
+export interface FreeNames {
+  /** Returns the label of the domain under which the site gives out names, or undefined if it gives out none. */
+  domainOf(site: Site): Promise<string | undefined>;
+  /**
+   * Returns the name, in ENS form, for the label that the user entered.
+   * @throws UserFacingError if the label is invalid or the name is taken.
+   */
+  available(site: Site, label: string, domain: string): Promise<string>;
+  /** Registers a name for the account, and makes it the account's primary name. */
+  claim(user: ConnectedAccount, name: string): Promise<void>;
 }
 
 export interface NameResolver {

@@ -100,6 +100,26 @@ export const Row = ({ title, detail, children }: RowProps) => (
   </li>
 );
 
+interface CardProps extends RowProps {
+  readonly href: string;
+  /** An icon or an image. */
+  readonly picture: ComponentChildren;
+}
+
+/** An item in a `<ul class="cards">`, which is a link as a whole. Its children name the action, such as "Join". */
+export const Card = ({ href, picture, title, detail, children }: CardProps) => (
+  <li>
+    <a href={href}>
+      <span class="card-picture">{picture}</span>
+      <span class="card-text">
+        <strong>{title}</strong>
+        <small>{detail}</small>
+      </span>
+      {children && <span class="button">{children}</span>}
+    </a>
+  </li>
+);
+
 export type Columns<Value> = Readonly<Record<string, (row: Value) => ComponentChildren>>;
 
 /** A data table. On a phone, each row is displayed as a card. */

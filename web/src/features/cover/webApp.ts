@@ -11,5 +11,7 @@ export const COVER_APP: WebApp = {
   },
   parentTab: "/earn",
   links: () => ({ earn: { "/cover": t("Cover") } }),
+  inbox: async () => (await import("./inbox")).INBOX,
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

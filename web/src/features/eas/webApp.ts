@@ -11,7 +11,7 @@ export const EAS_APP: WebApp = {
     "/attestations": attestations,
     "/attestations/:id": attestations,
   },
-  parentTab: "/explorer",
   links: () => ({ explorer: { "/attestations": t("Attestations") } }),
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

@@ -1,7 +1,5 @@
-import type { DueVotes } from "../../../../protocol/apps/governance/governanceApi";
-import { ask } from "../../../../sdk/site/server";
 import type { WebApp } from "../../chain/webApps";
-import { plural, t } from "../../ui/language";
+import { t } from "../../ui/language";
 
 /** Web app module for governance: proposals, votes, parameters and grants. */
 export const GOVERNANCE_APP: WebApp = {
@@ -15,10 +13,7 @@ export const GOVERNANCE_APP: WebApp = {
   },
   parentTab: "/earn",
   links: () => ({ earn: { "/govern": t("Vote") } }),
-  reminder: {
-    href: "/govern",
-    read: (server, account) => ask<DueVotes>(server, `/api/voters/${account}`),
-    label: (votes) => plural(votes, "{count} proposal needs your vote", "{count} proposals need your vote"),
-  },
+  inbox: async () => (await import("./inbox")).INBOX,
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

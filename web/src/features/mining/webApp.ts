@@ -14,5 +14,6 @@ export const MINING_APP: WebApp = {
   },
   parentTab: "/wallet",
   links: () => ({ wallet: { "/pay": t("Pay") } }),
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

@@ -23,5 +23,7 @@ export const PEOPLE_APP: WebApp = {
       read: async (user) => (await savingsWatch()).readSaved(user),
     },
   },
+  inbox: async () => (await import("./inbox")).INBOX,
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

@@ -9,6 +9,10 @@ const SHOWN_SECONDS = 86_400;
 /** ID of the game whose tournament this tab has joined. The player is automatically matched again after each game. */
 export const joinedGame = signal<number | undefined>(undefined);
 
+/** Returns the indexer's path for a tournament's scores. */
+export const scoresPath = ({ gameId, from, until }: Tournament): string =>
+  `/games/${gameId}/points?from=${from}&until=${until}`;
+
 /** Returns a game's running or next tournament, or else one that has just ended. */
 export function tournamentOf(
   id: number,

@@ -15,5 +15,7 @@ export const POLLS_APP: WebApp = {
     teamLinks: (team, members) => ({ [`/polls/new?team=${team}&members=${members.join()}`]: t("Poll the team") }),
     labelOf: (path) => (/^\/polls\/0x[0-9a-f]{64}$/.test(path) ? t("Join my anonymous poll") : undefined),
   },
+  inbox: async () => (await import("./inbox")).INBOX,
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

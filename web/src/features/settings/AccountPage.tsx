@@ -18,12 +18,11 @@ import { forgetPlayer } from "../../account/player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "../../account/remembered";
 import { plural, t } from "../../ui/language";
-import { useReminders } from "../../account/reminders";
 import { currentNameService } from "../../chain/deployedApps";
 
 export function AccountPage() {
   const [user, account] = [connectedAccount.value, remembered.value];
-  const [reminders, names] = [useReminders(), currentNameService()];
+  const names = currentNameService();
   return (
     <SiteFrame title={t("Account")}>
       {user && account && (
@@ -31,11 +30,6 @@ export function AccountPage() {
           <p class="identity">
             <Avatar address={user.address} /> <code>{user.address}</code>
           </p>
-          {reminders.map(({ href, label, count }) => (
-            <p key={href} class="note">
-              <a href={href}>{label(count)}</a>
-            </p>
-          ))}
           <p>
             <a href={`/players/${user.address}`}>{t("My ratings, items and games")}</a>
           </p>

@@ -9,5 +9,6 @@ export const SWAP_APP: WebApp = {
   },
   parentTab: "/wallet",
   links: () => ({ wallet: { "/swap": t("Swap") } }),
+  directory: async () => (await import("./directory")).DIRECTORY,
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

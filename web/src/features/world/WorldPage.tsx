@@ -103,14 +103,14 @@ function Actions({ world }: { readonly world: World }) {
         <ActionForm
           key={keyOf(here)}
           label={t("Claim this parcel")}
-          action={async () => (await deeds()).claim(world)}
+          action={async () => (await deeds()).claim(world.land.here.value)}
         />
       )}
       {parcel?.isForSale && !isOwn && (
         <ActionForm
           key={parcel.id}
           label={t("Buy this parcel")}
-          action={async () => (await deeds()).buyParcel(world)}
+          action={async () => (await deeds()).buyParcel(world.land.here.value)}
         />
       )}
       {isOwn && world.town.value && (

@@ -2,10 +2,8 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
-import type { SponsorNames } from "../../../../../protocol/api/siteNetwork";
 import { labelsOf } from "../../../../../protocol/apps/people/names";
 import { shownName } from "../../../../../protocol/apps/people/shownName";
-import { ask } from "../../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";
 import { currentSite } from "../../../chain/currentSite";
@@ -20,7 +18,7 @@ import { amountText } from "../../../ui/text";
 import { ActionForm, Failure } from "../../../chain/useAction";
 import { TYPING_MS } from "../../../account/AccountField";
 import { noteName } from "../../../account/knownNames";
-import { begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
+import { FREE_NAMES, begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
 
 /** Marketplace page where users claim free names, buy names and choose their primary name. */
 export function NamesPage() {
@@ -42,7 +40,7 @@ function Names({ site }: { readonly site: Site }) {
     const timer = setTimeout(() => (settled.value = text), TYPING_MS);
     return () => clearTimeout(timer);
   }, [text]);
-  const domain = useCachedQuery("free names", () => ask<SponsorNames>(site.server, "/sponsor/names")).value?.domain;
+  const domain = useCachedQuery("free names", () => FREE_NAMES.domainOf(site)).value;
   const read = async (): Promise<string> => {
     if (address === undefined) return "";
     const name = await primaryOf(site, address);

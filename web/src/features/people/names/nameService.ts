@@ -8,4 +8,5 @@ export const NAME_SERVICE: NameService = {
   format: shownName,
   namesOf: (server, accounts) => ask<ShownNames>(server, `/api/names?accounts=${accounts.join()}`),
   loadResolver: async () => (await import("./names")).NAME_RESOLVER,
+  loadFreeNames: async () => (await import("./takeName")).FREE_NAMES,
 };

@@ -1,14 +1,15 @@
 import { ZeroHash, hexlify, randomBytes } from "ethers";
 import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
 import { NAMES } from "../../../../../protocol/abi/names";
-import type { NameRequest } from "../../../../../protocol/api/siteNetwork";
+import type { NameRequest, SponsorNames } from "../../../../../protocol/api/siteNetwork";
 import { nameCommitment, nameConsent } from "../../../../../protocol/apps/people/nameClaims";
 import { labelsOf, nodeOf } from "../../../../../protocol/apps/people/names";
 import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
-import { holderOfName } from "./names";
+import type { FreeNames } from "../../../chain/webApps";
+import { holderOfName, parseName } from "./names";
 import type { Site } from "../../../chain/site";
 import { balanceOf, spend } from "../../../chain/spend";
 import { requireFunds, transact, type ConnectedAccount } from "../../../chain/transact";
@@ -126,6 +127,18 @@ export async function takeFreeName(user: ConnectedAccount, name: string): Promis
     return found === address;
   });
 }
+
+export const FREE_NAMES: FreeNames = {
+  domainOf: async ({ server }) => (await ask<SponsorNames>(server, "/sponsor/names")).domain,
+  async available(site, typed, domain) {
+    const [label, ...rest] = labelsOf(parseName(typed));
+    if (rest.length > 0) throw new UserFacingError("NOT_A_NAME", t("Use only a to z, digits and hyphens."));
+    const name = `${label}.${domain}.cos`;
+    if ((await holderOfName(site, name)) !== undefined) throw new UserFacingError("NAME_TAKEN", TAKEN);
+    return name;
+  },
+  claim: takeFreeName,
+};
 
 /** Sets the account's primary name, given in ENS form, or clears it if `name` is undefined. */
 export async function showName(user: ConnectedAccount, name: string | undefined, label: string): Promise<void> {

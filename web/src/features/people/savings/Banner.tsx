@@ -3,7 +3,10 @@ import { currentSite } from "../../../chain/currentSite";
 import type { Site } from "../../../chain/site";
 import { accountText } from "../../../account/knownNames";
 import { useCachedQuery } from "../../../chain/queries";
-import { momentText } from "../../../ui/text";
+import { gather } from "../../../chain/position";
+import type { InboxEntry } from "../../../chain/webApps";
+import { isSameAddress, momentText } from "../../../ui/text";
+import { notesOf } from "./watched";
 import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
 import { readWaiting, warningsOf, type Waiting } from "./savings";
 import { t } from "../../../ui/language";
@@ -22,6 +25,18 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
   readyAt === 0
     ? t("A recovery partner has proposed a new key.")
     : t("The recovery partners can replace the key from {time}.", { time: momentText(readyAt) });
+
+/** Returns an inbox entry for each of these Safes whose banner the account sees. */
+export function pendingIn(safes: readonly string[], account: string): Promise<readonly InboxEntry[]> {
+  const [site, notes] = [currentSite.value, notesOf(account)];
+  return gather(safes, async (safe) => {
+    const waiting = site && (await readWaiting(site, safe));
+    const owner = waiting?.owners.find((each) => isSameAddress(each, account));
+    if (!waiting || !owner || !warningsOf(waiting, notes[safe] ?? [])) return [];
+    const title = t("{savings}: pending activity.", { savings: titleOf(waiting, owner) });
+    return [{ key: safe, title, href: `/wallet/savings/${safe}` }];
+  });
+}
 
 /** Banner that warns an owner of a savings Safe about its pending scheduled transactions and recovery votes. */
 export function Banner({ account, safe, known }: BannerProps) {

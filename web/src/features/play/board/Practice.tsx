@@ -1,70 +1,129 @@
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
+import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { Position } from "../../../../../sdk/board/host";
 import { LocalTable } from "../../../../../sdk/board/localTable";
+import { botMove } from "../../../../../sdk/games/bots/botMove";
 import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
+import type { Rules } from "../../../../../sdk/rules/rules";
+import { botName } from "../../../account/knownNames";
 import { t } from "../../../ui/language";
-import { BoardFrame, BoardNotice } from "./BoardFrame";
+import { placeOf } from "../table/place";
+import { ResultCard } from "../table/ResultCard";
+import { Stage } from "../table/Stage";
+import { BoardFrame } from "./BoardFrame";
+import { NextStep } from "./NextStep";
+
+/** How long a bot waits before a choice, so that the player can follow the game. */
+const THINKING_MS = 700;
+
+interface PracticeProps {
+  readonly game: GameWithRules;
+  /** The URL of the game's overview. */
+  readonly back: string;
+  /** The level from the page's URL. Any other text means the easiest level. */
+  readonly level: string | undefined;
+}
 
 /**
- * Practice game against the bot that is built into the game's board. It runs locally in the browser, using the game's
- * deployed rules bytecode.
+ * A full-screen game against bots, which needs no account. It runs in the browser, using the game's deployed rules
+ * bytecode. A sample game has bots of three levels, and any other game uses the bot that is built into its board.
  */
-export function Practice({ game }: { readonly game: GameWithRules }) {
-  const count = useSignal(0);
-  return (
-    <section class="practice" aria-label={t("Practice")}>
-      <Round key={count.value} game={game} again={() => count.value++} />
-      <BoardNotice />
-    </section>
-  );
+export function Practice({ game, back, level }: PracticeProps) {
+  const isSample = game.path !== `${game.id}`;
+  const first = isSample ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
+  const round = useSignal({ count: 0, level: first });
+  const again = (next: BotLevel | undefined): void => void (round.value = { count: round.value.count + 1, level: next });
+  return <Round key={round.value.count} {...{ game, back, again }} level={round.value.level} />;
 }
 
-function Round({ game: { code, callGas, manifest }, again }: { readonly game: GameWithRules; again(): void }) {
-  const shown = useSignal<
-    { readonly positions: readonly Position[]; readonly turn: bigint | undefined } | "failed" | undefined
-  >(undefined);
-  const table = useRef<LocalTable | undefined>(undefined);
-  const seats = Math.min(...manifest.tables.map((each) => each.seats));
+interface RoundProps extends Pick<PracticeProps, "game" | "back"> {
+  /** The bots' level, or undefined if hidden copies of the board play their seats. */
+  readonly level: BotLevel | undefined;
+  again(level: BotLevel | undefined): void;
+}
+
+interface LocalGame {
+  readonly rules?: Rules;
+  readonly table?: LocalTable;
+  readonly positions?: readonly Position[];
+  readonly turn?: bigint | undefined;
+  readonly hasFailed?: boolean;
+}
+
+/** Runs one game on a local table. If `level` is given, it also plays every seat but the first. */
+function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, level: BotLevel | undefined): LocalGame {
+  const game = useSignal<LocalGame>({});
+  const update = (changes: LocalGame): void => void (game.value = { ...game.peek(), ...changes });
+  const fail = (): void => update({ hasFailed: true });
   useEffect(() => {
     const start = async (): Promise<void> => {
-      const items = Array<bigint>(seats).fill(0n);
-      table.current = await LocalTable.start(
-        await rulesOfCode(code, callGas),
-        items,
-        (positions, turn) => (shown.value = { positions, turn }),
-      );
-      if (table.current === undefined) shown.value = "failed";
+      const [rules, items] = [await rulesOfCode(code, callGas), Array<bigint>(seats).fill(0n)];
+      const table = await LocalTable.start(rules, items, (positions, turn) => update({ positions, turn }));
+      return table === undefined ? fail() : update({ rules, table });
     };
-    start().catch(() => (shown.value = "failed"));
+    start().catch(fail);
   }, []);
-  if (shown.value === "failed") return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
-  const { positions = [], turn = 0n } = shown.value ?? {};
-  const shares = positions[0]?.shares;
-  const isTheirs = turn > 0n && turn < seats;
-  return (
-    <>
-      <p class="turn" role="status" ref={shares ? scrollIntoView : null}>
-        {shares ? ending(shares) : isTheirs ? t("Practice: the bot is thinking") : t("Practice: your move")}
-        {shares && <button onClick={again}>{t("Play again")}</button>}
-      </p>
-      {Array.from({ length: seats }, (_, seat) => (
-        <BoardFrame
-          board={manifest.board.cid}
-          position={positions[seat]}
-          play={async (move) => table.current?.play(seat, move)}
-          isBot={seat > 0}
-        />
-      ))}
-    </>
-  );
+  const { rules, table, positions } = game.value;
+  useEffect(() => {
+    if (level === undefined || rules === undefined || table === undefined) return undefined;
+    let isCurrent = true;
+    const play = async (position: Position, at: number): Promise<void> => {
+      const move = await botMove(position, { path, rules, level });
+      if (move?.isChoice) await new Promise((resolve) => setTimeout(resolve, THINKING_MS));
+      if (move !== undefined && isCurrent) await table.play(at + 1, move);
+    };
+    Promise.all(positions?.slice(1).map(play) ?? []).catch(fail);
+    return () => void (isCurrent = false);
+  }, [table, positions]);
+  return game.value;
 }
 
-/** Scrolls the result and its "Again" button into view. On a phone, they are above the visible area during play. */
-const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });
-
-function ending([own = 0, ...others]: readonly number[]): string {
-  if (own === Math.max(...others)) return t("Draw");
-  return own > Math.max(...others) ? t("You beat the bot") : t("The bot wins");
+function Round({ game, back, level, again }: RoundProps) {
+  const seats = useMemo(() => Math.min(...game.manifest.tables.map((each) => each.seats)), []);
+  const { table, positions = [], turn = 0n, hasFailed } = useLocalGame(game, seats, level);
+  if (hasFailed) return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
+  const shares = positions[0]?.shares;
+  const [isTheirs, hasWon] = [turn > 0n && turn < seats, shares ? placeOf(shares, 0) === "won" : false];
+  const bots = Array.from({ length: seats - 1 }, () => ({ name: level ? botName(level) : t("Bot"), isBot: true }));
+  const harder = level && hasWon ? BOT_LEVELS[BOT_LEVELS.indexOf(level) + 1] : undefined;
+  const rematch = (
+    <button class="primary" onClick={() => again(level)}>
+      {t("Rematch")}
+    </button>
+  );
+  return (
+    <Stage
+      {...{ game, back, badge: t("Practice"), players: [{ name: t("You") }, ...bots], seat: 0, record: table }}
+      position={positions[0]}
+      play={async (move) => table?.play(0, move)}
+      status={isTheirs ? t("The bot is thinking") : t("Your move")}
+      result={
+        <ResultCard rematch={rematch}>
+          <NextStep hasWon={hasWon} overviewPath={back} />
+          {harder && (
+            <div class="result-row">
+              <div>
+                <strong>{t("Too easy?")}</strong>
+                <small>{t("Next opponent: {name}", { name: botName(harder) })}</small>
+              </div>
+              <button onClick={() => again(harder)}>{t("Level up")}</button>
+            </div>
+          )}
+        </ResultCard>
+      }
+    >
+      {level === undefined &&
+        bots.map((_, at) => (
+          <BoardFrame
+            key={at}
+            board={game.manifest.board.cid}
+            position={positions[at + 1]}
+            play={async (move) => table?.play(at + 1, move)}
+            isBot
+          />
+        ))}
+    </Stage>
+  );
 }

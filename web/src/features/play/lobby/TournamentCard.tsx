@@ -4,7 +4,7 @@ import { plural, t } from "../../../ui/language";
 import { Row, Section } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
 import { PlayerLink } from "../../../account/PlayerLink";
-import { tournamentOf } from "../tournament";
+import { scoresPath, tournamentOf } from "../tournament";
 
 /** Shows a game's tournament and its scores. Renders nothing if the game has no tournament. */
 export function TournamentCard({ gameId }: { readonly gameId: number }) {
@@ -19,7 +19,7 @@ export function TournamentCard({ gameId }: { readonly gameId: number }) {
           { from, until },
         )}
       </p>
-      {found.hasBegun && <Scores path={`/games/${gameId}/points?from=${found.from}&until=${found.until}`} />}
+      {found.hasBegun && <Scores path={scoresPath(found)} />}
     </Section>
   );
 }

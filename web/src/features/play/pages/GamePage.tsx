@@ -1,65 +1,38 @@
-import "../play.css";
-import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import type { Page, Rating } from "../../../../../protocol/api/indexerApi";
+import { useEffect, useRef } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
 import { ServerError } from "../../../../../sdk/site/server";
-import { remembered } from "../../../account/remembered";
-import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { formatError } from "../../../chain/errorMessages";
-import { readyNetwork } from "../../../chain/networkState";
-import { useApi } from "../../../chain/queries";
-import { t } from "../../../ui/language";
-import { Pending, Row, Section, Title } from "../../../ui/parts";
-import { Practice } from "../board/Practice";
-import { fileUrl, useGame, localize } from "../../../chain/games";
-import { SeatCard } from "../lobby/SeatCard";
-import { TournamentCard } from "../lobby/TournamentCard";
-import { PlayerLink } from "../../../account/PlayerLink";
-import { QuestList } from "../QuestList";
-import { RulesList } from "../RulesList";
+import { useGame } from "../../../chain/games";
+import { Lazy } from "../../../ui/Lazy";
+import { NoSuchPage } from "../../../ui/NoSuchPage";
+import { Pending } from "../../../ui/parts";
 
-/** Page for a single game, with matchmaking, a practice board, the rules and the ranking. */
+const overview = async () => (await import("./GameOverview")).GameOverview;
+const practice = async () => (await import("../board/Practice")).Practice;
+
+/**
+ * Page for a single game. With the `bot` parameter, it shows a full-screen game against a bot instead of the overview.
+ * Each is loaded only when it is needed, so that a first game does not wait for the code that signs transactions.
+ */
 export function GamePage({ id }: { readonly id: string }) {
-  const query = useGame(id);
+  const [query, { bot, ...others }] = [useGame(id), useLocation().query];
   const game = query.value;
+  const isPractice = bot !== undefined && game?.manifest.practice !== false;
+  // Download the code while the game is being fetched. `Lazy` reports a failure.
+  useEffect(() => void (isPractice ? practice() : overview()).catch(() => undefined), []);
+  // The overview stays mounted during practice, so that a player can practise while waiting for an opponent.
+  const hasOverview = useRef(false);
+  hasOverview.current ||= !isPractice;
   if (query.failure === "UNKNOWN") return <NoSuchPage />;
   if (query.failure === "SAMPLES_ONLY") return <NoSuchPage title={formatError(new ServerError(query.failure))} />;
   if (game === undefined) return <Pending of={query} />;
-  const { manifest } = game;
+  const pathWith = (...parameters: readonly string[]): string =>
+    [`/play/${id}`, [`${new URLSearchParams(others)}`, ...parameters].filter(Boolean).join("&")].filter(Boolean).join("?");
+  const practicePath = game.manifest.practice ? pathWith("bot") : undefined;
   return (
     <>
-      <Title text={localize(manifest).name} back="/" />
-      <div class="two game">
-        <section class="seat-card" aria-label={t("Play online")}>
-          <SeatCard game={game} />
-        </section>
-        {manifest.practice ? (
-          <Practice game={game} />
-        ) : (
-          <img class="game-picture" src={fileUrl(manifest.picture)} alt="" />
-        )}
-        <Section title={t("Rules")}>
-          <RulesList manifest={manifest} />
-        </Section>
-        <TournamentCard gameId={game.id} />
-        {readyNetwork() && game.id !== 0 && <QuestList game={game} owner={remembered.value?.address.toLowerCase()} />}
-        {readyNetwork() && game.id !== 0 && <Ranking game={game} />}
-      </div>
+      <div hidden={isPractice}>{hasOverview.current && <Lazy load={overview} props={{ game, practicePath }} />}</div>
+      {isPractice && <Lazy load={practice} props={{ game, back: pathWith(), level: bot }} />}
     </>
-  );
-}
-
-function Ranking({ game }: { readonly game: GameWithRules }) {
-  const rows = useApi<Page<Rating>>(`/games/${game.id}/ranking?limit=10`, () => undefined).value?.rows;
-  return (
-    <Section title={t("Leaderboard")}>
-      {rows?.length === 0 && <p class="muted">{t("Nobody is ranked yet. Play 10 different opponents to qualify.")}</p>}
-      <ol class="rows">
-        {rows?.map(({ owner, rating, games, wins }) => (
-          <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("{wins} of {games} won", { wins, games })}>
-            <strong>{rating}</strong>
-          </Row>
-        ))}
-      </ol>
-    </Section>
   );
 }

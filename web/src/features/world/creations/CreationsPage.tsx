@@ -19,6 +19,7 @@ import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
 import { showSheet } from "../../../ui/Sheet";
 import { amountText, isSameAddress, parseAmount } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
+import { MarketTabs } from "../../market/MarketTabs";
 import { buyCreation, worldOf } from "../contracts";
 import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
@@ -44,8 +45,23 @@ export const CreationsPage = () => (
   </SiteFrame>
 );
 
-function Lists({ site }: { readonly site: Site }) {
-  const [{ before }, own] = [useLocation().query, useOwnCreations()];
+/** Marketplace page that lists the creations that an avatar can wear. */
+export const WearablesPage = () => (
+  <SiteFrame title={t("Market")}>
+    <MarketTabs />
+    <p class="muted">{t("Wear these in the town. Anyone can publish a wearable, and they are not reviewed.")}</p>
+    {currentSite.value && <Lists site={currentSite.value} kind="wearable" />}
+    <p class="row">
+      <a href="/world/creations">{t("All creations")}</a>
+      <a href="/world/publish">{t("Publish a creation")}</a>
+    </p>
+  </SiteFrame>
+);
+
+/** Lists the account's creations and those for sale. If `kind` is given, it shows only creations of that kind. */
+function Lists({ site, kind }: { readonly site: Site; readonly kind?: keyof typeof KINDS }) {
+  const isShown = ({ creation }: ListedCreation): boolean => creation.kind === (kind ?? creation.kind);
+  const [{ query: { before }, path }, own] = [useLocation(), useOwnCreations().filter(isShown)];
   const read = async () => {
     const { rows, next } = await askLists<Page<IndexedCreation>>(
       site,
@@ -60,7 +76,7 @@ function Lists({ site }: { readonly site: Site }) {
     };
   };
   const query = useCachedQuery(`works ${before}`, read, { topics: [site.contracts.World] });
-  const { rows, next } = query.value ?? {};
+  const [rows, next] = [query.value?.rows.filter(isShown), query.value?.next];
   return (
     <>
       {own.length > 0 && (
@@ -85,7 +101,7 @@ function Lists({ site }: { readonly site: Site }) {
             ))}
           </ul>
         )}
-        {next && <a href={`/world/creations?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
+        {next && <a href={`${path}?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
       </Section>
     </>
   );

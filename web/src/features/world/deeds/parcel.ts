@@ -7,14 +7,12 @@ import { spend } from "../../../chain/spend";
 import { fill, sells } from "../../market/orders";
 import { t } from "../../../ui/language";
 import type { Cell } from "../land/grid";
-import type { World } from "../world";
 import { parcelOn, requireUnblocked, worldOf } from "../contracts";
 
 export const parcelName = ({ x, y }: Cell): string => t("Parcel {x}, {y}", { x, y });
 
-/** Claims the parcel on which the visitor stands. */
-export async function claim({ land }: World): Promise<string> {
-  const cell = land.here.value;
+/** Claims an unclaimed parcel for the land price in COS. */
+export async function claim(cell: Cell): Promise<string> {
   const user = await requireAccount();
   const [{ site }, name] = [user, parcelName(cell)];
   await spend(user, {
@@ -29,9 +27,8 @@ export async function asksOf(site: Site, id: bigint): Promise<readonly IndexedOr
   return (await ask<IndexedOrder[]>(site.server, `/api/items/${id}/orders`)).filter((order) => sells(order, { id }));
 }
 
-/** Buys the parcel on which the visitor is standing, by filling its owner's cheapest sell order. */
-export async function buyParcel({ land }: World): Promise<string> {
-  const cell = land.here.value;
+/** Buys a parcel by filling its owner's cheapest sell order. */
+export async function buyParcel(cell: Cell): Promise<string> {
   const user = await requireAccount();
   const [{ id }, name] = [await parcelOn(user.site, cell), parcelName(cell)];
   const [[order]] = await Promise.all([asksOf(user.site, id), requireUnblocked(user.site, id)]);

@@ -1,0 +1,94 @@
+import type { Activity } from "../../../../protocol/api/activity";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import type { GameQuests, Score } from "../../../../protocol/api/indexerApi";
+import type { QuestProgress, Tournament } from "../../../../protocol/api/siteNetwork";
+import { ask, chainSeconds } from "../../../../sdk/site/server";
+import { accountText } from "../../account/knownNames";
+import { remembered } from "../../account/remembered";
+import { localize } from "../../chain/games";
+import { requireNetwork, server } from "../../chain/networkState";
+import { useApi, useCachedQuery } from "../../chain/queries";
+import { Icon } from "../../ui/Icon";
+import { t } from "../../ui/language";
+import { Card } from "../../ui/parts";
+import { durationText } from "../../ui/text";
+import { catalogueOf } from "../market/catalogue";
+import { isOpen, questsPath } from "../play/quests";
+import { scoresPath, tournamentOf } from "../play/tournament";
+
+interface GameProps {
+  readonly game: HostedGame;
+}
+
+/** Shows a game's running or next tournament. Renders nothing if it has none. */
+export function TournamentCard({ game }: GameProps) {
+  const found = tournamentOf(game.id);
+  return found && (found.isRunning || !found.hasBegun) ? <Upcoming game={game} {...found} /> : null;
+}
+
+function Upcoming({ game, isRunning, ...tournament }: GameProps & Tournament & { readonly isRunning: boolean }) {
+  const [leader] = useApi<Score[]>(scoresPath(tournament)).value ?? [];
+  const duration = durationText((isRunning ? tournament.until : tournament.from) - chainSeconds(requireNetwork()));
+  const time = isRunning ? t("Ends in {duration}", { duration }) : t("Starts in {duration}", { duration });
+  return (
+    <Card
+      href={`/play/${game.path}`}
+      picture={<Icon name="trophy" />}
+      title={t("{name} tournament", { name: localize(game.manifest).name })}
+      detail={leader ? `${time} · ${t("{name} leads", { name: accountText(leader.owner) })}` : time}
+    >
+      {isRunning && t("Join")}
+    </Card>
+  );
+}
+
+/** Shows a game's newest quest that the player can still complete, with their progress. */
+export function QuestCard({ game }: GameProps) {
+  const owner = remembered.value?.address.toLowerCase();
+  const { quests, claimed } = useApi<GameQuests>(questsPath(game.id, owner), () => undefined).value ?? {};
+  const quest = quests?.find((each) => isOpen(each) && !claimed?.includes(each.id));
+  const read = async () => (owner && quest ? ask<QuestProgress[]>(server, `/sponsor/quests/${owner}`) : []);
+  const progress = useCachedQuery(`quest ${quest?.id} ${owner}`, () => read().catch(() => []), { topics: [owner] });
+  const reward = catalogueOf(game).find(({ id }) => `${id}` === quest?.item);
+  if (quest === undefined || reward === undefined) return null;
+  const own = progress.value?.find((each) => each.quest === quest.id);
+  const [played, won] = [Math.min(own?.played ?? 0, quest.played), Math.min(own?.won ?? 0, quest.won)];
+  const steps = [
+    quest.played > 0 && `${t("Games")} ${played}/${quest.played}`,
+    quest.won > 0 && `${t("Wins")} ${won}/${quest.won}`,
+  ];
+  const title = t("Quest: earn {name}", { name: reward.name });
+  return (
+    <Card
+      href={`/play/${game.path}`}
+      picture={<img src={reward.picture} alt="" />}
+      title={title}
+      detail={
+        <>
+          {[reward.game, ...steps].filter(Boolean).join(" · ")}
+          <progress max={quest.played + quest.won} value={played + won} aria-label={title} />
+        </>
+      }
+    />
+  );
+}
+
+/** Links to a running table of the busiest listed game, or else to a game that has ended. */
+export function WatchCard({ games, activity }: { readonly games: readonly HostedGame[]; readonly activity: Activity }) {
+  const tables = activity.games.flatMap(({ gameId, table }) =>
+    games.filter(({ id }) => id === gameId).map(({ manifest }) => ({ ...table, game: localize(manifest).name })),
+  );
+  const table = tables.find(({ isRunning }) => isRunning) ?? tables[0];
+  if (table === undefined) return null;
+  const { game, name, owners, isRunning } = table;
+  return (
+    <Card
+      href={`/table/${name}`}
+      picture={<Icon name="play" />}
+      title={isRunning ? t("Live: {game}", { game }) : t("Latest game: {game}", { game })}
+      detail={owners.map(accountText).join(" · ")}
+    >
+      {t("Watch")}
+    </Card>
+  );
+}

@@ -1,0 +1,83 @@
+import { chainSeconds } from "../../../../sdk/site/server";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { chatNote } from "../../account/chatAccount";
+import { dueEntries } from "../../account/dueEntries";
+import { Positions } from "../../account/Positions";
+import { useStanding } from "../../account/standing";
+import { useCachedQuery } from "../../chain/queries";
+import type { InboxEntry } from "../../chain/webApps";
+import { t } from "../../ui/language";
+import { Age, Empty, Section, Skeleton } from "../../ui/parts";
+import { readPledges } from "../earn/pledgeView";
+import { OpenTables } from "../play/OpenTables";
+import { useWaiting } from "../wallet/useWaiting";
+import { EntryCard } from "./EntryCard";
+import { useInboxSources } from "./sources";
+
+/** Lists everything that waits for the user: games, messages, votes, invitations and funds to claim. */
+export const InboxPage = () => <AccountFrame title={t("Inbox")} Content={Inbox} />;
+
+/** Reads the withdrawals, refunds and rewards that the account can claim now. */
+function useClaims({ user }: AccountProps) {
+  const { site, address } = user;
+  const readStakes = async () => (await readPledges(site, address)).positions;
+  const stakes = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readStakes, { topics: [address] }) };
+  const queries = [...useWaiting(user), stakes];
+  return { queries, rows: queries.flatMap(({ value }) => value?.rows.filter(({ action }) => action) ?? []) };
+}
+
+function useUnsolicited(account: string) {
+  const sources = useInboxSources() ?? [];
+  const read = async () => (await Promise.all(sources.map(([, source]) => source.unsolicited?.(account) ?? []))).flat();
+  const query = useCachedQuery(`unsolicited ${sources.length} ${account}`, read, { topics: [account] });
+  return { name: t("The indexer"), ...query };
+}
+
+function Inbox({ user }: AccountProps) {
+  const [due, tables = []] = [dueEntries(), useStanding().value?.tables];
+  const [claims, unsolicited] = [useClaims({ user }), useUnsolicited(user.address.toLowerCase())];
+  const queries = [...claims.queries, unsolicited];
+  const failed = new Map(queries.filter(({ failure }) => failure).map((query) => [query.name, query]));
+  const isLoading = queries.some(({ value, failure }) => (value ?? failure) === undefined);
+  const isEmpty = [due, tables, claims.rows, unsolicited.value ?? []].every(({ length }) => length === 0);
+  return (
+    <div class="column">
+      <OpenTables />
+      <Entries of={due} />
+      {claims.rows.length > 0 && (
+        <Section title={t("Ready to claim")}>
+          <Positions rows={claims.rows} now={BigInt(chainSeconds(user.site.network))} />
+        </Section>
+      )}
+      {Boolean(unsolicited.value?.length) && (
+        <Section title={t("Invitations that anyone can send")}>
+          <Entries of={unsolicited.value ?? []} />
+        </Section>
+      )}
+      {[...failed].map(([name, query]) => (
+        <Age key={name} of={query} source={name} />
+      ))}
+      {isLoading && <Skeleton />}
+      {isEmpty && !isLoading && failed.size === 0 && (
+        <Empty text={t("Nothing is waiting for you. Your turns, invitations, votes and rewards will appear here.")}>
+          <a class="button primary" href="/">
+            {t("Choose a game")}
+          </a>
+        </Empty>
+      )}
+      {chatNote() === null && (
+        <p>
+          <a href="/friends">{t("Enable chat to receive friend requests and messages")}</a>
+        </p>
+      )}
+    </div>
+  );
+}
+
+const Entries = ({ of }: { readonly of: readonly InboxEntry[] }) => (
+  <ul class="cards">
+    {of.map((entry) => (
+      <EntryCard key={entry.key} entry={entry} />
+    ))}
+  </ul>
+);

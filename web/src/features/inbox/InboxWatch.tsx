@@ -1,0 +1,40 @@
+import { chatNote } from "../../account/chatAccount";
+import { useDueEntries } from "../../account/dueEntries";
+import { homeChain } from "../../chain/deployedApps";
+import { SOON_MS, useCachedQuery } from "../../chain/queries";
+import type { InboxSource } from "../../chain/webApps";
+import { Lazy } from "../../ui/Lazy";
+import { useInboxSources } from "./sources";
+
+/** Maximum time between two reads of a source that expects a change, because much longer timer delays overflow. */
+const MAX_SECONDS = 86_400;
+
+const chatEntries = async () => (await import("../friends/ChatEntries")).ChatEntries;
+
+export interface SourceProps {
+  readonly name: string;
+  readonly source: InboxSource;
+  /** The signed-in account's address, in lower case. */
+  readonly account: string;
+}
+
+/** Keeps `dueEntries` up to date on every page. It renders nothing. */
+export const InboxWatch = ({ account }: Pick<SourceProps, "account">) => (
+  <>
+    {chatNote() !== null && <Lazy isQuiet load={chatEntries} props={{}} />}
+    {useInboxSources()?.map(([name, source]) => (
+      <Watch key={name} {...{ name, source, account }} />
+    ))}
+  </>
+);
+
+function Watch({ name, source, account }: SourceProps) {
+  // A failed read is not retried at once, because every open page would then poll an indexer that is already failing.
+  const read = () => source.due(account).catch(() => undefined);
+  const { value } = useCachedQuery(`inbox ${name} ${account}`, read, {
+    topics: source.topics(account, homeChain().optional ?? {}),
+    everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MAX_SECONDS),
+  });
+  useDueEntries(name, value?.entries ?? []);
+  return null;
+}

@@ -1,0 +1,19 @@
+import type { InboxSource } from "../../chain/webApps";
+import { t } from "../../ui/language";
+import { MAX_WATCHED, notesOf, saverOf, watchedBy } from "./savings/watched";
+
+/** Reports the savings accounts that have pending activity, and those that the account has been added to. */
+export const INBOX: InboxSource = {
+  topics: (account, { SavingsModule }) => [account, SavingsModule],
+  async due(account) {
+    const safes = await watchedBy(account);
+    return { entries: safes.length === 0 ? [] : await (await import("./savings/Banner")).pendingIn(safes, account) };
+  },
+  async unsolicited(account) {
+    const [{ invited }, notes] = [await saverOf(account), notesOf(account)];
+    return invited
+      .filter((safe) => /^0x[0-9a-f]{40}$/.test(safe) && !(safe in notes))
+      .slice(0, MAX_WATCHED)
+      .map((safe) => ({ key: safe, title: t("You were added to a savings account"), href: `/wallet/savings/${safe}` }));
+  },
+};
