@@ -375,6 +375,10 @@ export const resultSchema = z
     asset: count,
     moveSeconds: count,
     state: hex,
+    ratings: z
+      .array(z.object({ before: count, after: count }))
+      .optional()
+      .describe("Each seat's rating before and after this game. It is absent if the game was not rated."),
   })
   .describe("A game of layer 2 that was paid by its outcome.");
 export type GameResult = z.infer<typeof resultSchema>;

@@ -50,6 +50,8 @@ export const manifestSchema = texts.extend({
   redirects: z.array(secureUrl).max(8).optional(),
   /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
+  /** True for a game that mainly shows developers how to build one. Sites list it under "Examples". */
+  example: z.boolean().optional(),
   /**
    * The game's fungible, transferable equipment items, each identified by its number in `GameAssets`. A player can
    * bring one to a table if the game's rules implement `IGameItems`.

@@ -33,11 +33,24 @@ export interface TableMessage {
   readonly isBot: boolean;
   /** The player's language, as a BCP 47 tag such as `en`. */
   readonly language: string;
+  /** True if the player has turned sound off. The board must then play no sound. */
+  readonly isMuted?: boolean;
+  /** True until the player has finished a game of this kind on this device. The board can then explain its rules. */
+  readonly isFirstGame?: boolean;
+}
+
+/** What a board reports about a finished game, for the host's result screen. It has no effect on the payout. */
+export interface GameSummary {
+  /** Each seat's final score, as integers from -999,999 to 999,999. Leave it out if the game has no scores. */
+  readonly scores?: readonly number[] | undefined;
+  /** How long the host should let the board's last animation run before it shows the result, at most 5,000 ms. */
+  readonly animationMs?: number | undefined;
 }
 
 /**
- * A request from a board to its host. `play` makes a move, and `hash` computes the Keccak-256 hash of `data`. The board
- * chooses the `id`, and the host repeats it in the response. Bytes are 0x-prefixed hex.
+ * A request from a board to its host. `play` makes a move, `hash` computes the Keccak-256 hash of `data`, and `summary`
+ * describes a finished game. The board chooses the `id`, and the host repeats it in the response. Bytes are 0x-prefixed
+ * hex.
  */
 export type BoardRequest =
   | {
@@ -58,11 +71,12 @@ export type BoardRequest =
        */
       readonly reveals?: boolean;
     }
-  | { readonly type: "hash"; readonly id: number; readonly data: string };
+  | { readonly type: "hash"; readonly id: number; readonly data: string }
+  | ({ readonly type: "summary"; readonly id: number } & GameSummary);
 
 /**
  * The reason why a host rejected a board's request:
- * - `MALFORMED`: a value is not hex, or exceeds its size in `BOARD_LIMITS`.
+ * - `MALFORMED`: a value has the wrong type, is not hex, or exceeds its limit in `BOARD_LIMITS` or `SUMMARY_LIMITS`.
  * - `RATE_LIMITED`: the board sent more than ten requests in a second.
  * - `ILLEGAL`: the game's rules reject the move.
  * - `BUSY`: `canPlay` is false, or the seat has moved since the request's `nonce`.
@@ -90,6 +104,9 @@ export type HostMessage = TableMessage | ResponseMessage;
  * second.
  */
 export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;
+
+/** The limits on a `GameSummary`: the number of scores, the magnitude of each, and the animation's duration. */
+export const SUMMARY_LIMITS = { scores: 8, score: 999_999, animationMs: 5_000 } as const;
 
 /**
  * Returns the HTTP headers of a response that contains a board. Without `sandbox`, a board would have the storage and

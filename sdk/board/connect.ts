@@ -2,6 +2,7 @@ import type {
   ResponseMessage,
   BoardError,
   BoardRequest,
+  GameSummary,
   HostMessage,
   TableMessage,
 } from "../../protocol/game/tableProtocol";
@@ -38,6 +39,13 @@ export interface BoardTable extends Omit<TableMessage, "type" | "state" | "note"
    * @throws `RangeError` if the host rejects the request.
    */
   hash(data: Uint8Array): Promise<Uint8Array>;
+  /**
+   * Gives the host the final scores for its result screen, and asks it to wait for the board's last animation. Call it
+   * as soon as `shares` is set. It is optional, and has no effect on the payout.
+   *
+   * @returns `undefined` once the host has accepted the summary, or else the reason for the rejection.
+   */
+  summarize(summary: GameSummary): Promise<BoardError | undefined>;
 }
 
 /** The part of a `MessagePort` that is used here. */
@@ -105,10 +113,11 @@ export function boardClient(
     if (response.hash === undefined) throw new RangeError(`the host page did not return a hash: ${response.error}`);
     return hexToBytes(response.hash);
   };
+  const summarize: BoardTable["summarize"] = async (summary) => (await ask({ ...summary, type: "summary" })).error;
   return (message) => {
     if (message.type === "table") {
       const note = message.note === null ? null : hexToBytes(message.note);
-      return show({ ...message, state: hexToBytes(message.state), note, play: playAt(message), hash });
+      return show({ ...message, state: hexToBytes(message.state), note, play: playAt(message), hash, summarize });
     }
     waiting.get(message.id)?.(message);
     waiting.delete(message.id);

@@ -1,6 +1,5 @@
-import type { TableMessage } from "../../protocol/game/tableProtocol";
 import type { Port } from "./connect";
-import { BoardHost, type Play, type Position } from "./host";
+import { BoardHost, type HostOptions, type Play, type Position } from "./host";
 
 /** The part of an `<iframe>` that is used here. */
 export interface Frame {
@@ -12,7 +11,7 @@ export interface Frame {
 }
 
 /** Options of `frameBoard`. */
-export interface FrameOptions extends Pick<TableMessage, "isBot" | "language"> {
+export interface FrameOptions extends HostOptions {
   /**
    * The URL of the board. It must be served with the HTTP headers of `boardHeaders`, which complete the sandbox. Serve
    * an untrusted board from another registrable domain than the page, or it can freeze the page in Firefox.
@@ -46,9 +45,9 @@ export interface FramedBoard {
  * board.show(position);
  * ```
  */
-export function frameBoard(frame: Frame, { url, play, onEscape, isBot, language }: FrameOptions): FramedBoard {
+export function frameBoard(frame: Frame, { url, play, onEscape, ...options }: FrameOptions): FramedBoard {
   const { port1, port2 } = new MessageChannel();
-  const host = new BoardHost((message) => port1.postMessage(message), play, { isBot, language });
+  const host = new BoardHost((message) => port1.postMessage(message), play, options);
   (port1 as unknown as Port).onmessage = ({ data }: { readonly data: unknown }) => void host.receive(data);
   const close = (): void => {
     port1.close();

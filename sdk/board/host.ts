@@ -1,15 +1,23 @@
 import { keccak256 } from "ethers";
 import {
   BOARD_LIMITS,
+  SUMMARY_LIMITS,
   type ResponseMessage,
   type BoardError,
+  type GameSummary,
   type HostMessage,
   type TableMessage,
 } from "../../protocol/game/tableProtocol";
 import { isHexBytes } from "../../protocol/hex";
 
 /** The state of a table from the point of view of one seat. */
-export type Position = Pick<TableMessage, "seat" | "seats" | "state" | "note" | "nonce" | "shares" | "canPlay">;
+export type Position = Omit<TableMessage, "type" | "isBot" | "language">;
+
+/** The settings of a `BoardHost` that stay the same for a whole game. */
+export interface HostOptions extends Pick<TableMessage, "isBot" | "language"> {
+  /** Called with each valid summary that the board sends. The board is untrusted, so use it only for display. */
+  readonly onSummary?: (summary: GameSummary) => void;
+}
 
 /** A move submitted by a board, which is a game's user interface. Byte fields are hex strings. */
 export interface Move {
@@ -29,6 +37,15 @@ export type Play = (move: Move) => Promise<BoardError | undefined>;
 const fits = (value: unknown, bytes: number): value is string =>
   typeof value === "string" && value.length <= 2 + 2 * bytes && isHexBytes(value);
 
+const isScore = (value: unknown): boolean =>
+  typeof value === "number" && Number.isInteger(value) && Math.abs(value) <= SUMMARY_LIMITS.score;
+
+const areScores = (value: unknown): value is number[] =>
+  Array.isArray(value) && value.length <= SUMMARY_LIMITS.scores && Array.from(value).every(isScore);
+
+const isDuration = (value: unknown): value is number =>
+  typeof value === "number" && value >= 0 && value <= SUMMARY_LIMITS.animationMs;
+
 /**
  * Implements the host's side of the table protocol. It sends positions to an untrusted board (a game's user interface,
  * running in an iframe or a game engine), and validates and rate-limits the board's requests.
@@ -41,7 +58,7 @@ export class BoardHost {
   constructor(
     private readonly send: (message: HostMessage) => void,
     private readonly play: Play,
-    private readonly settings: Pick<TableMessage, "isBot" | "language">,
+    private readonly options: HostOptions,
     private readonly now = (): number => performance.now(),
   ) {}
 
@@ -50,7 +67,8 @@ export class BoardHost {
     const text = JSON.stringify(position);
     if (text === this.shown) return;
     this.shown = text;
-    this.send({ type: "table", ...position, ...this.settings });
+    const { isBot, language } = this.options;
+    this.send({ type: "table", ...position, isBot, language });
   }
 
   /** Handles a request from the board and sends the response. Messages without a numeric `id` are ignored. */
@@ -66,6 +84,7 @@ export class BoardHost {
     if (now - (this.asked.at(-BOARD_LIMITS.perSecond) ?? -Infinity) < 1_000) return { error: "RATE_LIMITED" };
     if (this.asked.push(now) > BOARD_LIMITS.perSecond) this.asked.shift();
     if (type === "hash" && fits(data, BOARD_LIMITS.data)) return { hash: keccak256(data) };
+    if (type === "summary") return this.summarize(request);
     if (type !== "play" || !fits(move, BOARD_LIMITS.move) || !(note === undefined || fits(note, BOARD_LIMITS.note)))
       return { error: "MALFORMED" };
     const error = await this.play({
@@ -75,5 +94,11 @@ export class BoardHost {
       ...(typeof nonce === "number" && { nonce }),
     });
     return error === undefined ? {} : { error };
+  }
+
+  private summarize({ scores, animationMs = 0 }: Record<string, unknown>): Partial<ResponseMessage> {
+    if (!(scores === undefined || areScores(scores)) || !isDuration(animationMs)) return { error: "MALFORMED" };
+    this.options.onSummary?.({ scores, animationMs });
+    return {};
   }
 }

@@ -11,6 +11,18 @@ export async function sharesOf(rules: Rules, state: string, seats: number): Prom
   return outcome?.over === true ? outcome.shareBps.map(Number) : null;
 }
 
+/** A state that a game has passed through. */
+export interface PastState {
+  /** The game state, as 0x-prefixed hex. */
+  readonly state: string;
+  /** The seat whose move led to this state. It is `undefined` at the start and after a missed deadline. */
+  readonly seat: number | undefined;
+  /** Each seat's share of the pot in basis points, or `null` if the game was not over. */
+  readonly shares: readonly number[] | null;
+  /** The result of `Rules.turn` for this state. */
+  readonly turn: bigint | undefined;
+}
+
 /**
  * Runs a game in memory with its real rules, without a network, wagers or deadlines. Use it for practice games and for
  * developing a board.
@@ -18,6 +30,7 @@ export async function sharesOf(rules: Rules, state: string, seats: number): Prom
 export class LocalTable {
   private readonly notes: (string | undefined)[] = [];
   private readonly nonces: number[] = [];
+  private readonly states: PastState[] = [];
   private readonly mutex = new Mutex();
 
   private constructor(
@@ -49,6 +62,11 @@ export class LocalTable {
     return table;
   }
 
+  /** Every state of the game so far, beginning with the initial one. */
+  get history(): readonly PastState[] {
+    return this.states;
+  }
+
   /**
    * Applies a move for a seat, counted from 0. Concurrent calls are processed in order.
    *
@@ -63,13 +81,15 @@ export class LocalTable {
       const next = await this.rules.play(hexToBytes(this.state), BigInt(seat), hexToBytes(move));
       if (next === undefined) return "ILLEGAL";
       [this.state, this.notes[seat], this.nonces[seat]] = [bytesToHex(next), note ?? this.notes[seat], own + 1];
-      return void (await this.show());
+      return void (await this.show(seat));
     });
   }
 
-  private async show(): Promise<void> {
+  private async show(mover?: number): Promise<void> {
     const { rules, state, seats } = this;
     const shares = await sharesOf(rules, state, seats);
+    const turn = await rules.turn(hexToBytes(state));
+    this.states.push({ state, seat: mover, shares, turn });
     const common = { seats, state, shares, canPlay: shares === null };
     const positions = Array.from({ length: seats }, (_, seat) => ({
       ...common,
@@ -77,6 +97,6 @@ export class LocalTable {
       note: this.notes[seat] ?? null,
       nonce: this.nonces[seat] ?? 0,
     }));
-    this.onChange(positions, await rules.turn(hexToBytes(state)));
+    this.onChange(positions, turn);
   }
 }

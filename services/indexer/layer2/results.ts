@@ -68,8 +68,9 @@ function rate(
   standings: Map<string, Standing>,
   pairs: Map<string, number>,
   pairId: (...owners: unknown[]) => string,
-  { key, gameId, seats, shares, stake }: Ending,
+  { key, ...result }: Ending,
 ): void {
+  const { gameId, seats, shares, stake } = result;
   const counts = (seat: number, other: number): boolean =>
     (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
   const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };
@@ -79,6 +80,10 @@ function rate(
     shares,
     counts,
   );
+  if (seats.some((_, seat) => seats.some((_, other) => other !== seat && counts(seat, other)))) {
+    const changed = before.map(({ rating }, seat) => ({ before: rating, after: ratings[seat] ?? rating }));
+    changes.set("result", result.table, { ...result, ratings: changed });
+  }
   if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
     changes.set(
       "points",

@@ -2,7 +2,7 @@ import type { KnownEventName } from "../../../../protocol/abi/all";
 import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
 import { bytesToHex, hexToBytes } from "../../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
-import { sharesOf } from "../../../../sdk/board/localTable";
+import { sharesOf, type PastState } from "../../../../sdk/board/localTable";
 import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../../../../sdk/site/server";
 import { t } from "../../ui/language";
@@ -11,13 +11,8 @@ import { t } from "../../ui/language";
 const MAX_EVENTS = 2_000;
 
 /** A game's state after an event. */
-export interface Frame {
-  readonly state: Uint8Array;
+export interface Frame extends PastState {
   readonly event: IndexedEvent;
-  /** Seat of the player who moved. */
-  readonly seat: number | undefined;
-  /** Each player's share of the pot, or null while the game is not over. */
-  readonly shares: readonly number[] | null;
 }
 
 export interface PlayedGame {
@@ -35,17 +30,18 @@ export interface PlayedGame {
 export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
   const events: IndexedEvent[] = [];
-  for (let asked = 0, before: string | undefined = ""; before !== undefined; asked += 100) {
+  for (let asked = 0, cursor: string | undefined = ""; cursor !== undefined; asked += 100) {
     if (asked >= MAX_EVENTS) throw new RangeError(t("It has too many moves to show."));
     const { rows, next }: Page<IndexedEvent> = await eventsOf(
-      `subject=session:${id}&limit=100${before && `&before=${before}`}`,
+      `subject=session:${id}&limit=100${cursor && `&before=${cursor}`}`,
     );
     events.unshift(...rows.slice(0, 100).reverse());
-    before = next;
+    cursor = next;
   }
   if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {
     throw new RangeError(t("Its first moves are no longer stored."));
   }
+  if (events.length === 0) return { gameId: 0, seats: [], frames: [] };
   const gameId = Number(events[0]?.args.gameId);
   const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
   const registered = await eventsOf(`subject=game:${gameId}&${nameFilter("GameRegistered")}`);
@@ -57,21 +53,26 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   const book = new RuleBook({ getCode: async () => code.result });
   const rules = await book.rulesAt(String(game.rules), Number(game.callGas));
   const frames: Frame[] = [];
+  let before: Uint8Array | undefined;
+  const add = async (bytes: Uint8Array, event: IndexedEvent, seat: number | undefined): Promise<void> => {
+    const state = bytesToHex((before = bytes));
+    const [shares, turn] = [await sharesOf(rules, state, seats.length), await rules.turn(bytes)];
+    frames.push({ state, event, seat, shares, turn });
+  };
   for (const event of events) {
     const { name, args } = event;
-    const before = frames.at(-1)?.state;
     const told = typeof args.state === "string" ? hexToBytes(args.state) : undefined;
     const seat = args.move === undefined ? undefined : Number(args.player ?? seats.indexOf(args.account as string));
     const isMissed =
       name === ("MoveMissed" satisfies KnownEventName) || (name === "SessionTimeout" && `${told}` !== `${before}`);
     const move = hexToBytes(seat === undefined ? "0x" : (args.move as string));
     if (before === undefined) {
-      if (told !== undefined) frames.push({ state: told, event, seat, shares: null });
+      if (told !== undefined) await add(told, event, seat);
     } else if (seat !== undefined || isMissed) {
       const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
       if (state === undefined || `${state}` !== `${told ?? state}`)
         throw new RangeError(t("Move {frames} breaks the game’s rules.", { frames: frames.length }));
-      frames.push({ state, event, seat, shares: await sharesOf(rules, bytesToHex(state), seats.length) });
+      await add(state, event, seat);
     }
   }
   return { gameId, seats, frames };

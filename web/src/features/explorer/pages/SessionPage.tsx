@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { bytesToHex } from "../../../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../../../protocol/api/indexerApi";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { BoardFrame, ThirdPartyNotice } from "../../play/board/BoardFrame";
+import { ReplayControls, positionsAt } from "../../play/replay/ReplayControls";
 import { readGame, localize } from "../../../chain/games";
 import { server } from "../../../chain/networkState";
 import { Events } from "../Events";
@@ -65,45 +65,21 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
 function Frames(game: ToldGame) {
   const { gameId, seats, frames, info } = game;
   const chosen = useSignal<number | undefined>(undefined);
-  const last = frames.length - 1;
-  const at = chosen.value ?? last;
+  const at = chosen.value ?? frames.length - 1;
   const frame = frames[at];
   if (frame === undefined)
     return <p>{t("No moves have been posted yet. They will appear here automatically in a moment.")}</p>;
-  const { event, shares, seat } = frame;
-  const step =
-    seat === undefined
-      ? at === 0
-        ? t("The game begins.")
-        : t("A move was missed.")
-      : t("Player {seat} moved.", { seat: seat + 1 });
+  const { event, shares, state } = frame;
+  const positions = positionsAt(frames, at, { seat: null, seats: seats.length });
   return (
     <div class="two replay">
-      <Position {...game} at={at} />
+      <div>
+        {info === undefined ? <code>{state}</code> : <BoardFrame board={info.manifest.board.cid} {...positions} />}
+        <ReplayControls history={frames} onShow={(index) => (chosen.value = index)} />
+      </div>
       <div>
         <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
         {info && <ThirdPartyNotice game={info} />}
-        <label>
-          {t("Move {at} of {last}", { at, last })}
-          <input
-            type="range"
-            min={0}
-            max={last}
-            value={at}
-            onInput={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
-          />
-        </label>
-        <div class="actions">
-          <button disabled={at === 0} onClick={() => (chosen.value = at - 1)}>
-            {t("Back")}
-          </button>
-          <button disabled={at === last} onClick={() => (chosen.value = at + 1)}>
-            {t("Next")}
-          </button>
-        </div>
-        <p class="step" aria-live="polite">
-          {step}
-        </p>
         <p>
           {t(
             "Your browser computed each position from the moves, using the game’s own code. The moves and code come from the server and are not verified.",
@@ -125,24 +101,5 @@ function Frames(game: ToldGame) {
         />
       </div>
     </div>
-  );
-}
-
-function Position({ info, frames, seats, at }: ToldGame & { readonly at: number }) {
-  const [earlier, position] = [frames[at - 1], frames[at]].map(
-    (frame) =>
-      frame && {
-        seat: null,
-        seats: seats.length,
-        state: bytesToHex(frame.state),
-        note: null,
-        shares: frame.shares,
-        canPlay: false,
-      },
-  );
-  return info === undefined ? (
-    <code>{position?.state}</code>
-  ) : (
-    <BoardFrame board={info.manifest.board.cid} {...{ earlier, position }} />
   );
 }

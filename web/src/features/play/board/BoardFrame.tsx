@@ -2,10 +2,12 @@ import "../play.css";
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { GameSummary } from "../../../../../protocol/game/tableProtocol";
 import { frameBoard, type Frame, type FramedBoard } from "../../../../../sdk/board/frame";
 import type { Play, Position } from "../../../../../sdk/board/host";
 import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
+import { isMuted } from "./sound";
 import { useKeyboardNeeded } from "./keyboard";
 
 // The server's content security policy limits frames to this site and its files origin. This additional policy limits
@@ -26,27 +28,30 @@ interface BoardFrameProps {
   readonly play?: Play;
   /** True for a hidden board that plays its seat automatically, as a bot. */
   readonly isBot?: boolean;
+  readonly onSummary?: (summary: GameSummary) => void;
 }
 
 /**
  * Renders a game's board in a sandboxed iframe. The frame is removed while the web app needs the keyboard. Afterwards,
  * the board is loaded again and receives the current position, which includes the seat's secret note.
  */
-export function BoardFrame({ board, position, earlier, play, isBot = false }: BoardFrameProps) {
+export function BoardFrame({ board, position, earlier, play, isBot = false, onSummary }: BoardFrameProps) {
   const [box, framed, latest] = [
     useRef<HTMLDivElement>(null),
     useRef<FramedBoard | undefined>(undefined),
-    useRef(play),
+    useRef({ play, onSummary }),
   ];
   const [hasEscaped, isPaused] = [useSignal(false), useKeyboardNeeded()];
-  latest.current = play;
+  latest.current = { play, onSummary };
+  const muted = isBot || isMuted.value;
   useLayoutEffect(() => {
     if (isPaused !== false || hasEscaped.value) return undefined;
     framed.current?.close();
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
       ...{ url: `/boards/${board}`, isBot, language: language() },
-      play: async (move) => (latest.current === undefined ? "BUSY" : latest.current(move)),
+      play: async (move) => (latest.current.play === undefined ? "BUSY" : latest.current.play(move)),
+      onSummary: (summary) => latest.current.onSummary?.(summary),
       onEscape: () => (hasEscaped.value = true),
     });
     box.current?.append(frame);
@@ -55,8 +60,11 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
   }, [board, isPaused]);
   useLayoutEffect(() => () => framed.current?.close(), []);
   useLayoutEffect(() => {
-    for (const each of [earlier, position]) if (each !== undefined) framed.current?.show(each);
+    if (earlier !== undefined) framed.current?.show({ ...earlier, isMuted: muted });
   }, [board, isPaused, JSON.stringify(position)]);
+  useLayoutEffect(() => {
+    if (position !== undefined) framed.current?.show({ ...position, isMuted: muted });
+  }, [board, isPaused, muted, JSON.stringify(position)]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
       {isPaused && !isBot && <p class="muted">{t("The board is hidden so that it cannot read what you type.")}</p>}

@@ -13,7 +13,7 @@ import { momentText } from "../../../ui/text";
 import { useGames, localize } from "../../../chain/games";
 import { nameOf } from "../../../account/PlayerLink";
 import { QuestList } from "../QuestList";
-import { placeOf } from "../table/format";
+import { placeOf } from "../table/place";
 
 const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
 

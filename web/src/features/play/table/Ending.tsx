@@ -1,25 +1,29 @@
 import { useEffect } from "preact/hooks";
+import { includesBot } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { ask } from "../../../../../sdk/site/server";
-import { money, server } from "../../../chain/networkState";
-import { useCachedQuery } from "../../../chain/queries";
+import { fileUrl } from "../../../chain/games";
+import { money, readyNetwork, server } from "../../../chain/networkState";
+import { SOON_MS, useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Failure } from "../../../chain/useAction";
 import { useArmed } from "../../../ui/useArmed";
 import { useOffered } from "../../../chain/tableSettings";
 import { joinedGame, tournamentOf } from "../tournament";
+import { useQuests } from "../useQuests";
 import { useSeeking } from "../useSeeking";
-import { nameOf } from "../../../account/PlayerLink";
 import { backPath } from "../tablePaths";
-import { sound } from "./attention";
-import { placeOf } from "./format";
+import { refreshRatings } from "./players";
+import { ResultCard } from "./ResultCard";
 
 /** How often to poll for the other players' rematch requests, and how long to keep polling. */
 const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
 /** How long a tournament player sees a game's result before being matched again. */
 const RESULT_MS = 4_000;
+/** Maximum number of quests on the result card. The game's page lists all of them. */
+const MAX_QUESTS = 2;
 
 interface EndingProps {
   readonly game: HostedGame;
@@ -32,42 +36,100 @@ interface EndingProps {
   readonly isFresh?: boolean;
 }
 
-/** Shows a game's result and payout, with buttons for a rematch, a new game and the replay. */
-export function Ending({ game, result, seat, isPaid, isProvisional, isFresh = false }: EndingProps) {
-  const { shares, seats, paid, stake, sessionId } = result;
-  const place = seat === undefined ? undefined : placeOf(shares, seat);
-  useEffect(() => void (isFresh && place && sound(place === "lost" ? "lost" : "won")), []);
-  const winner = seats.findIndex((_, at) => placeOf(shares, at) === "won");
-  const title =
-    place === "won"
-      ? t("You won.")
-      : winner < 0 && place !== "lost"
-        ? t("Draw.")
-        : winner < 0
-          ? t("You lost.")
-          : t("{name} won.", { name: nameOf(seats[winner] ?? "") });
-  const [amount, staked] = [money(BigInt(paid[seat ?? Math.max(winner, 0)] ?? 0)), money(BigInt(stake))];
+/** The result card of an online game, with the payout, the rating change, the quest progress and a rematch. */
+export function Ending(props: EndingProps) {
+  const { game, result, seat, isPaid, isProvisional, isFresh = false } = props;
+  const rematch = (
+    <div>
+      {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
+      <a class="button" href={backPath(game)}>
+        {t("New game")}
+      </a>
+    </div>
+  );
+  return (
+    <ResultCard rematch={rematch} shareUrl={`/table/${result.table}`}>
+      <small>
+        {isProvisional ? t("Provisional until it is on-chain. Keep this page open.") : t("This result is on-chain.")}
+      </small>
+      {result.stake !== "0" && <Payout {...props} />}
+      {seat !== undefined && <Progress {...props} seat={seat} />}
+    </ResultCard>
+  );
+}
+
+function Payout({ result: { paid, stake }, seat, isPaid }: EndingProps) {
+  const amounts = paid.map(BigInt);
+  const received = amounts[seat ?? -1] ?? amounts.reduce((most, each) => (each > most ? each : most), 0n);
+  const [amount, staked] = [money(received), money(BigInt(stake))];
   const payment =
     seat === undefined
       ? t("The payout was {amount} on a wager of {staked}.", { amount, staked })
       : t("You wagered {staked} and received {amount}.", { amount, staked });
   return (
-    <section class="ending" role="status">
-      <h2>{title}</h2>
-      <p class="muted">
-        {isProvisional ? t("Provisional until it is on-chain. Keep this page open.") : t("This result is on-chain.")}
-      </p>
-      {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("Paying out the pot…")}</p>}
-      <div class="actions">
-        {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
-        <a class="button" href={backPath(game)}>
-          {t("New game")}
-        </a>
-        <a class="button" href={`/explorer/sessions/${sessionId}`}>
-          {t("Replay")}
-        </a>
+    <p class="result-row" key={isPaid}>
+      <small>{isPaid ? payment : t("Paying out the pot…")}</small>
+      {isPaid && seat !== undefined && <Change by={received - BigInt(stake)} format={money} />}
+    </p>
+  );
+}
+
+/** Shows a gain or a loss with its sign. */
+const Change = ({ by, format }: { readonly by: bigint; readonly format: (size: bigint) => string }) => (
+  <strong class={by > 0n ? "gain" : by < 0n ? "loss" : ""} translate={false}>
+    {by < 0n ? `−${format(-by)}` : `+${format(by)}`}
+  </strong>
+);
+
+type SeatedProps = EndingProps & { readonly seat: number };
+
+function Progress(props: SeatedProps) {
+  const { game, result, seat } = props;
+  if (includesBot(readyNetwork(), result.seats))
+    return <p class="muted">{t("Games against bots do not count toward ratings or quests.")}</p>;
+  return (
+    <>
+      <RatingChange {...props} />
+      {game.manifest.items.length > 0 && <Quests game={game} owner={result.seats[seat]} />}
+    </>
+  );
+}
+
+/** Shows the progress of the quests whose rewards the player has not received yet. */
+function Quests({ game, owner }: { readonly game: HostedGame; readonly owner: string | undefined }) {
+  const open = useQuests(game, owner).quests.filter(({ isClaimed }) => !isClaimed);
+  return open.slice(0, MAX_QUESTS).map(({ quest, reward: { name, picture }, isDone, counts, fraction }) => (
+    <div key={quest.id} class="result-row">
+      <img src={fileUrl(picture)} alt="" />
+      <div>
+        <strong>{isDone ? t("Quest complete: {name}", { name }) : t("Quest: {name}", { name })}</strong>
+        <small>{isDone ? t("The reward arrives once your games are finalized.") : counts}</small>
+        {!isDone && <progress value={fraction} aria-hidden="true" />}
       </div>
-    </section>
+    </div>
+  ));
+}
+
+/** Shows the player's new rating. The indexer computes it as soon as the result is on-chain. */
+function RatingChange({ result: { table, seats }, seat, isProvisional }: SeatedProps) {
+  const [isDue, path] = [!isProvisional, `/api/results/${table}`];
+  const read = async () => (isDue ? ask<GameResult>(server, path) : undefined);
+  const indexed = useCachedQuery(`${path} ${isDue}`, read, {
+    everyMs: (found) => (isDue && found === undefined ? SOON_MS : undefined),
+  }).value;
+  const rating = indexed?.ratings?.[seat];
+  useEffect(() => rating && refreshRatings(seats), [rating?.after]);
+  return (
+    <p class="result-row">
+      {t("Rating")}
+      {rating === undefined ? (
+        <small>{indexed ? t("This game was not rated") : t("Updates once the result is on-chain")}</small>
+      ) : (
+        <span>
+          <strong>{rating.after}</strong> <Change by={BigInt(rating.after - rating.before)} format={String} />
+        </span>
+      )}
+    </p>
   );
 }
 

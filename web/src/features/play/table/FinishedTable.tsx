@@ -3,11 +3,10 @@ import { remembered } from "../../../account/remembered";
 import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
-import { BoardFrame } from "../board/BoardFrame";
 import { useGame } from "../../../chain/games";
 import { Ending } from "./Ending";
-import { TableFrame } from "./TableFrame";
-import { showMenu } from "./tableMenu";
+import { onlineTable } from "./players";
+import { Stage } from "./Stage";
 
 /** Polling interval for a game result that has not been posted to layer 1 yet. */
 const POSTED_MS = 8_000;
@@ -37,21 +36,17 @@ export function FinishedTable({ name }: { readonly name: string }) {
 }
 
 function Result({ result }: { readonly result: GameResult }) {
-  const { gameId, seats, state, shares, stake, sessionId } = result;
+  const { gameId, seats, state, shares, sessionId } = result;
   const { value: game, failure } = useGame(gameId);
   if (game === undefined) return failure ? <a href={`/explorer/sessions/${sessionId}`}>{t("Replay")}</a> : <Skeleton />;
   const own = seats.indexOf(remembered.value?.address.toLowerCase() ?? "");
   const seat = own < 0 ? undefined : own;
   const position = { seat: seat ?? null, seats: seats.length, state, note: null, shares, canPlay: false };
   return (
-    <TableFrame
-      {...{ game, seat }}
-      owners={seats}
-      stake={BigInt(stake)}
-      menu={() => showMenu(game, result)}
-      board={<BoardFrame board={game.manifest.board.cid} position={position} />}
-    >
-      <Ending {...{ game, result, seat }} isPaid />
-    </TableFrame>
+    <Stage
+      {...{ ...onlineTable(game, seats, result), seat, position }}
+      record={sessionId}
+      result={<Ending {...{ game, result, seat }} isPaid />}
+    />
   );
 }

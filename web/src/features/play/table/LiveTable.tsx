@@ -1,4 +1,3 @@
-import { useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import { wordToHex } from "../../../../../protocol/hex";
@@ -15,17 +14,18 @@ import { showSheet } from "../../../ui/Sheet";
 import { timeText } from "../../../ui/text";
 import { ActionForm, Failure } from "../../../chain/useAction";
 import { useArmed } from "../../../ui/useArmed";
-import { BoardFrame } from "../board/BoardFrame";
+import { sound } from "../board/sound";
 import { localize } from "../../../chain/games";
 import { stakeText } from "../../../chain/tableSettings";
 import { nameOf } from "../../../account/PlayerLink";
 import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
-import { sound, useTurnAlert } from "./attention";
+import { useTurnAlert } from "./attention";
+import { Clock } from "./Clock";
 import { Ending } from "./Ending";
 import { FinishedTable } from "./FinishedTable";
-import { TableFrame } from "./TableFrame";
-import { showMenu } from "./tableMenu";
+import { onlineTable } from "./players";
+import { Stage } from "./Stage";
 import { useTable } from "./useTable";
 import { turnOf } from "./format";
 
@@ -53,7 +53,7 @@ function resultOf(session: LiveTableProps["session"], shares: readonly number[])
 export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
   const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
-  const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
+  const [isArmed, hasRun] = [useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
   const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
   const [owners, { stake, deadline }] = [session.players.map(({ owner }) => owner), session];
   const uncounted = useCounting(game, first, seat);
@@ -65,52 +65,43 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const others = session.players
     .filter(({ account }) => account !== playerAccount?.account.index)
     .map(({ owner }) => nameOf(owner));
-  const shown = (
+  const greeting = (
+    <p class="greeting" role="status">
+      <strong>{t("Playing against {names}", { names: others.join(", ") })}</strong>
+      {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
+    </p>
+  );
+  const [result, isPlaying] = [position?.shares && resultOf(session, position.shares), phase === "playing"];
+  const extra = (at: number) => (
     <>
-      <BoardFrame
-        key={loads.value}
-        board={board}
-        position={position && { ...position, canPlay: position.canPlay && isArmed }}
-        play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
-      />
-      {!isArmed && (
-        <p class="greeting" role="status">
-          <strong>{t("Playing against {names}", { names: others.join(", ") })}</strong>
-          {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
-        </p>
-      )}
+      {at === seat && <ChatButton table={tableName(session)} owners={owners} />}
+      {isPlaying && due.includes(at) && <Clock deadline={deadline} />}
     </>
   );
-  const result = position?.shares && resultOf(session, position.shares);
   return (
-    <TableFrame
-      {...{ game, owners, seat, stake, board: shown }}
-      turn={{ due: phase === "playing" ? due : [], deadline }}
-      menu={() => showMenu(game, session, () => loads.value++)}
-      chat={<ChatButton table={tableName(session)} owners={owners} />}
+    <Stage
+      {...{ ...onlineTable(game, owners, session, extra), seat, board }}
+      due={isPlaying ? due : []}
+      position={position && { ...position, canPlay: position.canPlay && isArmed }}
+      play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
+      cover={!isArmed && greeting}
+      status={isArmed && view && (isPlaying ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}
+      actions={table && view?.canResign && isPlaying && <button onClick={() => resign(table)}>{t("Resign")}</button>}
+      record={wordToHex(session.opening)}
+      result={
+        result && (
+          <Ending
+            {...{ game, result, seat }}
+            isPaid={view?.isPaid === true}
+            isProvisional={view?.isProvisional !== false}
+            isFresh={hasRun.current}
+          />
+        )
+      }
     >
       <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}
-      {result ? (
-        <Ending
-          {...{ game, result, seat }}
-          isPaid={view?.isPaid === true}
-          isProvisional={view?.isProvisional !== false}
-          isFresh={hasRun.current}
-        />
-      ) : (
-        <div class="status">
-          <p class="turn" role="status">
-            {isArmed &&
-              view &&
-              (phase === "playing" ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}
-          </p>
-          {table && view?.canResign && phase === "playing" && (
-            <button onClick={() => resign(table)}>{t("Resign")}</button>
-          )}
-        </div>
-      )}
-    </TableFrame>
+    </Stage>
   );
 }
 

@@ -21,11 +21,6 @@ export function clockOf(seconds: number): string {
   return parts.map((part, at) => `${part}`.padStart(at === 0 ? 1 : 2, "0")).join(":");
 }
 
-export function placeOf(shares: readonly number[], seat: number): "won" | "drawn" | "lost" {
-  const [own, best] = [shares[seat] ?? 0, Math.max(...shares.filter((_, at) => at !== seat))];
-  return own === best ? "drawn" : own > best ? "won" : "lost";
-}
-
 /** Returns the status text for a table: whose turn it is, or why the player's move is delayed. */
 export function turnOf({
   isSending,

@@ -1,0 +1,176 @@
+import "./stage.css";
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { Play, Position } from "../../../../../sdk/board/host";
+import { localize } from "../../../chain/games";
+import { Icon } from "../../../ui/Icon";
+import { t } from "../../../ui/language";
+import { BoardFrame, ThirdPartyNotice } from "../board/BoardFrame";
+import { Glyph } from "../board/Glyph";
+import { isMuted, mute } from "../board/sound";
+import { ReplayControls, positionsAt } from "../replay/ReplayControls";
+import { showVerification } from "../replay/verifySheet";
+import { WithHistory, type GameRecord } from "../replay/WithHistory";
+import { showMenu } from "./tableMenu";
+import { EndedGameContext, useEnding, useFirstGame } from "./useEnding";
+
+export interface StagePlayer {
+  readonly name: string;
+  /** Selects the robot as the default avatar. */
+  readonly isBot?: boolean;
+  /** Replaces the default avatar and name in the player's row. */
+  readonly row?: ComponentChildren;
+}
+
+interface StageProps {
+  readonly game: HostedGame;
+  /** The URL that the Back link leads to. */
+  readonly back: string;
+  /** The kind of table, such as "Practice" or the size of the pot. */
+  readonly badge: string;
+  /** The table's time limits as a sentence. A local game has none. */
+  readonly clock?: string;
+  /** One entry per seat. */
+  readonly players: readonly StagePlayer[];
+  /** Undefined for a spectator. */
+  readonly seat: number | undefined;
+  /** The seats that must move now. */
+  readonly due?: readonly number[];
+  /** CID of the board. Defaults to the board in the game's manifest. */
+  readonly board?: string;
+  readonly position: Position | undefined;
+  readonly play?: Play;
+  /** Rendered over the board. */
+  readonly cover?: ComponentChildren;
+  /** The text below the player's own row, and the buttons next to it, while the game is running. */
+  readonly status?: ComponentChildren;
+  readonly actions?: ComponentChildren;
+  /** The source of the finished game's replay and verification. */
+  readonly record: GameRecord | undefined;
+  /** A `ResultCard`. It is mounted once the game is over and the board's last animation has ended. */
+  readonly result: ComponentChildren;
+  /** Rendered below the player's own row. */
+  readonly children?: ComponentChildren;
+}
+
+/**
+ * The full-screen layout of a live or local game, with the opponents above the board and the player below it. The bar
+ * and the rows belong to the site, and the board's frame cannot cover them.
+ */
+export function Stage(props: StageProps) {
+  const { game, players, seat, position, play, record } = props;
+  const { isShown, isFresh, scores, onSummary } = useEnding(position);
+  const isFirstGame = useFirstGame(game, isFresh && isShown && seat !== undefined) && seat !== undefined;
+  const [loads, view] = [useSignal(0), useSignal<"result" | "board" | "replay">("result")];
+  const replayed = useSignal<ReturnType<typeof positionsAt> | undefined>(undefined);
+  const show = (next: typeof view.value): void => void ([view.value, replayed.value] = [next, undefined]);
+  const ended = isShown &&
+    position?.shares && {
+      ...{ game, seat, scores, isFresh, names: players.map(({ name }) => name), shares: position.shares },
+      showBoard: () => show("board"),
+      replay: () => show("replay"),
+      verify: () => record !== undefined && showVerification(record, position),
+    };
+  const isCovered = Boolean(ended) && view.value === "result";
+  return (
+    <div class="table" data-seat={seat}>
+      <Bar {...props} reload={() => loads.value++} />
+      <Seats {...props} isOwn={false} />
+      <div class="table-board">
+        <div inert={isCovered}>
+          <BoardFrame
+            key={loads.value}
+            board={props.board ?? game.manifest.board.cid}
+            {...(replayed.value ?? { position: position && { ...position, isFirstGame } })}
+            {...{ onSummary, ...(play && { play }) }}
+          />
+        </div>
+        {props.cover}
+        <EndedGameContext.Provider value={ended || undefined}>
+          <div hidden={!isCovered}>{ended && props.result}</div>
+        </EndedGameContext.Provider>
+      </div>
+      <ThirdPartyNotice game={game} />
+      {seat !== undefined && <Seats {...props} isOwn />}
+      {props.children}
+      {ended ? (
+        <div class="table-status" hidden={isCovered}>
+          {view.value === "replay" && record !== undefined && (
+            <Replay {...{ record, seat }} seats={players.length} onShow={(shown) => (replayed.value = shown)} />
+          )}
+          {!isCovered && <ResultButton onClick={() => show("result")} />}
+        </div>
+      ) : (
+        <div class="table-status">
+          <p role="status">{position?.shares ? t("Game over") : props.status}</p>
+          {!position?.shares && props.actions}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Bar({ game, back, badge, clock, reload }: StageProps & { reload(): void }) {
+  const { name } = localize(game.manifest);
+  useEffect(() => void (document.title = `${name} · COS GameNet`), [name]);
+  return (
+    <div class="table-bar">
+      <a href={back} aria-label={t("Back")}>
+        <Icon name="back" />
+      </a>
+      <h1>{name}</h1>
+      <span class="badge">{badge}</span>
+      <button class="round" aria-label={t("Mute")} aria-pressed={isMuted.value} onClick={() => mute(!isMuted.value)}>
+        <Glyph name={isMuted.value ? "muted" : "sound"} />
+      </button>
+      <button onClick={() => showMenu(game, clock, reload)}>{t("Rules")}</button>
+    </div>
+  );
+}
+
+/** Lists either the player's own seat or all other seats. */
+function Seats({ players, seat, due = [], isOwn }: StageProps & { readonly isOwn: boolean }) {
+  const rows = players.map(({ name, isBot, row }, at) => (
+    <li key={at} class={due.includes(at) ? "due" : ""}>
+      {(players.length > 2 || seat === undefined) && <small>{at + 1}</small>}
+      {row ?? (
+        <strong class="identity">
+          <span class="avatar">
+            <Glyph name={isBot ? "bot" : "person"} />
+          </span>
+          <bdi>{name}</bdi>
+        </strong>
+      )}
+    </li>
+  ));
+  return <ul class="seats">{rows.filter((_, at) => (at === seat) === isOwn)}</ul>;
+}
+
+interface ReplayProps extends Pick<StageProps, "seat"> {
+  readonly record: GameRecord;
+  readonly seats: number;
+  readonly onShow: (shown: ReturnType<typeof positionsAt>) => void;
+}
+
+const Replay = ({ record, seat, seats, onShow }: ReplayProps) => (
+  <WithHistory record={record}>
+    {(history) => (
+      <ReplayControls
+        autoplays
+        history={history}
+        onShow={(index) => onShow(positionsAt(history, index, { seat: seat ?? null, seats }))}
+      />
+    )}
+  </WithHistory>
+);
+
+const focus = (element: HTMLElement | null): void => element?.focus();
+
+/** Returns to the result card. It takes the focus, because the button that hid the card has disappeared with it. */
+const ResultButton = ({ onClick }: { onClick(): void }) => (
+  <button ref={focus} onClick={onClick}>
+    {t("Result")}
+  </button>
+);
