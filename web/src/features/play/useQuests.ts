@@ -30,8 +30,20 @@ export function useQuests(game: HostedGame, owner: string | undefined) {
     if (reward === undefined || !(isClaimed || (game.isListed && isOpen(quest)))) return [];
     const steps = stepsOf(quest, named, own);
     const sum = (key: "done" | "wanted"): number => steps.reduce((total, step) => total + step[key], 0);
-    const [counts, isDone] = [steps.map(({ name, done, wanted }) => `${name} ${done}/${wanted}`), sum("done") === sum("wanted")];
-    return [{ quest, reward, isClaimed, isDone, counts: counts.join(" · "), fraction: isDone ? 1 : sum("done") / sum("wanted") }];
+    const [counts, isDone] = [
+      steps.map(({ name, done, wanted }) => `${name} ${done}/${wanted}`),
+      sum("done") === sum("wanted"),
+    ];
+    return [
+      {
+        quest,
+        reward,
+        isClaimed,
+        isDone,
+        counts: counts.join(" · "),
+        fraction: isDone ? 1 : sum("done") / sum("wanted"),
+      },
+    ];
   });
   return { quests: shown, achievements: named.map((each, bit) => ({ ...each, isAchieved: has(achievements, bit) })) };
 }
@@ -50,5 +62,7 @@ function stepsOf(quest: IndexedQuest, named: readonly { readonly name: string }[
         ] as const,
     ),
   ];
-  return steps.filter(([, , wanted]) => wanted > 0).map(([name, done, wanted]) => ({ name, done: Math.min(done, wanted), wanted }));
+  return steps
+    .filter(([, , wanted]) => wanted > 0)
+    .map(([name, done, wanted]) => ({ name, done: Math.min(done, wanted), wanted }));
 }

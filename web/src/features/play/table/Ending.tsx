@@ -4,7 +4,6 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { ask } from "../../../../../sdk/site/server";
-import { fileUrl } from "../../../chain/games";
 import { money, readyNetwork, server } from "../../../chain/networkState";
 import { SOON_MS, useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
@@ -100,7 +99,7 @@ function Quests({ game, owner }: { readonly game: HostedGame; readonly owner: st
   const open = useQuests(game, owner).quests.filter(({ isClaimed }) => !isClaimed);
   return open.slice(0, MAX_QUESTS).map(({ quest, reward: { name, picture }, isDone, counts, fraction }) => (
     <div key={quest.id} class="result-row">
-      <img src={fileUrl(picture)} alt="" />
+      <img src={picture} alt="" />
       <div>
         <strong>{isDone ? t("Quest complete: {name}", { name }) : t("Quest: {name}", { name })}</strong>
         <small>{isDone ? t("The reward arrives once your games are finalized.") : counts}</small>

@@ -122,7 +122,12 @@ function Bar({ game, back, badge, clock, reload }: StageProps & { reload(): void
       </a>
       <h1>{name}</h1>
       <span class="badge">{badge}</span>
-      <button class="round" aria-label={t("Mute")} aria-pressed={isMuted.value} onClick={() => mute(!isMuted.value)}>
+      <button
+        class="round"
+        aria-label={t("Mute sound")}
+        aria-pressed={isMuted.value}
+        onClick={() => mute(!isMuted.value)}
+      >
         <Glyph name={isMuted.value ? "muted" : "sound"} />
       </button>
       <button onClick={() => showMenu(game, clock, reload)}>{t("Rules")}</button>
