@@ -88,6 +88,8 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
     }),
     bots: loadRoster(site.bots),
+    wagers: site.wagers,
+    links: site.links,
     passkeyDomain: site.web.passkeyDomain,
     filesOrigin: site.filesOrigin,
     // If two tokens have the same symbol, the later one is used.
