@@ -29,12 +29,6 @@ export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { reado
     : t("Fast: 1 minute per move. You trust the game server with this wager only.");
 }
 
-/** Generates the secret room ID for a new invitation. */
-export const newRoom = (): string => crypto.randomUUID().slice(-12);
-
-export const invitationPath = ({ path }: HostedGame, room: string, settings: TableSettings): string =>
-  `/play/${path}?room=${room}&table=${keyOf(settings)}`;
-
 /** Returns a key that distinguishes these table settings from the other settings of the same game. */
 export const keyOf = ({ seats, stake, moveSeconds }: Pick<TableSettings, "seats" | "stake" | "moveSeconds">): string =>
   `${seats}-${stake}-${moveSeconds}`;

@@ -17,10 +17,10 @@ import { editTeam } from "./teamSheet";
 import { deployedApps } from "../../chain/deployedApps";
 
 /**
- * Matches the path of an invitation to a table on this site. The table's page shows the wager. Invitations and polls
+ * Matches the path of an invitation to a table on this site. The invitation's page shows the wager. Invitations and polls
  * are the only message texts that are rendered as links.
  */
-const INVITATION = /^\/play\/[\w-]+\?room=[\w-]{1,64}&table=\d+-\d+-\d+$/;
+const INVITATION = /^\/i\/[0-9a-z]{12}$/;
 
 const chatExtensions = () => deployedApps().flatMap(({ chat }) => chat ?? []);
 

@@ -1,9 +1,10 @@
 import { deployedApps } from "../../chain/deployedApps";
 import { useCachedQuery } from "../../chain/queries";
 import type { InboxSource } from "../../chain/webApps";
+import { INVITATIONS } from "../play/invitations/inbox";
 
 /** The sources that every network has, by name. */
-const CORE_SOURCES: Readonly<Record<string, InboxSource>> = {};
+const CORE_SOURCES: Readonly<Record<string, InboxSource>> = { invitations: INVITATIONS };
 
 /** Loads the inbox sources of the core and of the network's applications, each with its name. */
 export function useInboxSources(): readonly (readonly [name: string, source: InboxSource])[] | undefined {

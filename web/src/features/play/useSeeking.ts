@@ -1,17 +1,27 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { includesBot } from "../../../../protocol/api/bots";
 import type { MatchmakingTicket } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
-import { findTable } from "../../../../sdk/site/lobby";
+import { findTable, playBots } from "../../../../sdk/site/lobby";
+import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
 import { isFast } from "../../../../sdk/site/tableSettings";
 import { becomePlayer } from "../../account/player";
-import { server } from "../../chain/networkState";
+import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
 import { ownItem } from "../../account/items";
 import { keepSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
+
+interface SeekOptions {
+  /** A player who has already confirmed the ticket's wager. By default, the user is asked to sign in and confirm it. */
+  readonly player?: PlayerAccount;
+  /** Called with the table's name when the game has started. */
+  readonly onStart?: (table: string) => void;
+  readonly onFailure?: () => void;
+}
 
 /** Runs matchmaking while the component is mounted, and navigates to the table once a match is found. */
 export function useSeeking() {
@@ -20,33 +30,49 @@ export function useSeeking() {
     useSignal<"waiting" | "sitting" | "offline" | undefined>(undefined),
     useSignal<MatchmakingTicket | undefined>(undefined),
   ];
-  const ended = useRef(new AbortController());
-  const cancel = (): void => ended.current.abort();
+  const [ended, next] = [useRef(new AbortController()), useRef<MatchmakingTicket | undefined>(undefined)];
+  /** Withdraws the current ticket, and continues with another one unless a game has started in the meantime. */
+  const switchTo = (ticket: MatchmakingTicket | undefined): void => {
+    next.current = ticket;
+    ended.current.abort();
+  };
+  const cancel = (): void => switchTo(undefined);
   useEffect(() => cancel, []);
+  const sit = async (ticket: MatchmakingTicket, itemId: bigint, given?: PlayerAccount): Promise<string | undefined> => {
+    next.current = undefined;
+    const { signal } = (ended.current = new AbortController());
+    const player = given ?? (await becomePlayer(ticket, signal));
+    const item = itemId === 0n ? undefined : await ownItem(player, itemId);
+    activeTicket.value = ticket;
+    sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
+    const { stake, moveSeconds, players = [] } = ticket;
+    const keep = (table: SessionId, doubtedSince?: number): void =>
+      keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
+    const find: typeof findTable = includesBot(readyNetwork(), players) && !signal.aborted ? playBots : findTable;
+    const table = await find({
+      ...{ server, player, ticket, item, signal },
+      onStage: (reached) => (stage.value = reached),
+      onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
+    });
+    if (table === undefined) return next.current && sit(next.current, itemId);
+    keep(table);
+    return tableName(table);
+  };
   /**
-   * Starts matchmaking.
+   * Starts matchmaking. If the ticket's players include the site's bots, it starts a game against them instead.
    * @param itemId The item that the player brings to the table, or 0 for none.
    */
-  const seek = (ticket: MatchmakingTicket, itemId = 0n): void =>
+  const seek = (ticket: MatchmakingTicket, itemId = 0n, { player, onStart, onFailure }: SeekOptions = {}): void =>
     attempt.run(async () => {
-      const { signal } = (ended.current = new AbortController());
-      const player = await becomePlayer(ticket, signal);
-      const item = itemId === 0n ? undefined : await ownItem(player, itemId);
-      activeTicket.value = ticket;
-      sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
-      const { stake, moveSeconds } = ticket;
-      const keep = (table: SessionId, doubtedSince?: number): void =>
-        keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
-      const table = await findTable({
-        ...{ server, player, ticket, item, signal },
-        onStage: (next) => (stage.value = next),
-        onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
-      }).finally(() => (stage.value = undefined));
+      const table = await sit(ticket, itemId, player).catch((error: unknown) => {
+onFailure?.();
+throw error;
+}).finally(() => (stage.value = undefined));
       if (table === undefined) return;
-      keep(table);
-      route(tablePath(tableName(table)));
+      onStart?.(table);
+      route(tablePath(table));
     });
-  return { ...attempt, stage: stage.value, ticket: activeTicket.value, seek, cancel };
+  return { ...attempt, stage: stage.value, ticket: activeTicket.value, seek, switchTo, cancel };
 }
 
 export type Seeking = ReturnType<typeof useSeeking>;

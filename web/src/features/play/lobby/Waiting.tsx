@@ -1,61 +1,60 @@
-import { useSignal } from "@preact/signals";
-import { chatNote } from "../../../account/chatAccount";
-import { Lazy } from "../../../ui/Lazy";
-import { t } from "../../../ui/language";
-import { Failure, useAction } from "../../../chain/useAction";
+import { BOT_LEVELS, botsOf, hasBots, type BotLevel } from "../../../../../protocol/api/bots";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { tablesOffered } from "../../../../../sdk/site/tableSettings";
+import { readyNetwork } from "../../../chain/networkState";
 import { clockText, stakeText } from "../../../chain/tableSettings";
+import { t } from "../../../ui/language";
+import { joinedGame } from "../tournament";
 import type { Seeking } from "../useSeeking";
 
-const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
-
-/**
- * Shows the status of a pending matchmaking ticket.
- * @param link The ticket's invitation link, if it has one.
- */
-export function Waiting({
-  seeking: { stage, ticket, cancel },
-  link,
-}: {
+interface WaitingProps {
+  readonly game: HostedGame;
   readonly seeking: Seeking;
-  readonly link: string | undefined;
-}) {
-  const [attempt, isCopied] = [useAction(), useSignal(false)];
-  const share = async (url: string): Promise<void> => {
-    // Closing the share dialog is not an error.
-    if (typeof navigator.share === "function")
-      return navigator.share({ title: "COS GameNet", url }).catch(() => undefined);
-    await navigator.clipboard.writeText(url);
-    isCopied.value = true;
-  };
-  const waiting = link === undefined ? t("Looking for an opponent…") : t("Send this link to your friend");
+}
+
+/** Shows the status of a pending matchmaking ticket, and offers a game against the site's bots instead. */
+export function Waiting({ game, seeking }: WaitingProps) {
+  const { stage, ticket, cancel } = seeking;
   return (
     <>
-      <h2 aria-live="polite">
-        {stage === "sitting" ? t("All players found. Joining…") : stage === "offline" ? t("Reconnecting…") : waiting}
-      </h2>
-      {link !== undefined && (
-        <p class="link">
-          <a href={link} target="_blank" rel="noopener" data-invitation>
-            {link}
-          </a>
-        </p>
-      )}
-      <div class="actions">
-        {link !== undefined && (
-          <button class="primary" onClick={() => attempt.run(() => share(link))}>
-            {isCopied.value ? t("Copied") : t("Share link")}
-          </button>
-        )}
-        <button disabled={stage === "sitting"} onClick={cancel}>
-          {t("Stop waiting")}
-        </button>
-      </div>
-      <Failure problem={attempt.problem} />
+      <h2 aria-live="polite">{joiningText(stage) ?? t("Looking for an opponent…")}</h2>
       <p class="muted">
         {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
         {t("Keep this page open. You are not charged until all players have joined.")}
       </p>
-      {link && chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}
+      {hasBots(game) && <BotOffer game={game} seeking={seeking} />}
+      <div class="actions">
+        <button disabled={stage === "sitting"} onClick={cancel}>
+          {t("Stop waiting")}
+        </button>
+      </div>
     </>
+  );
+}
+
+/** Returns the status of a ticket that is not just waiting for other players. */
+export const joiningText = (stage: Seeking["stage"]): string | undefined =>
+  stage === "sitting" ? t("All players found. Joining…") : stage === "offline" ? t("Reconnecting…") : undefined;
+
+function BotOffer({ game, seeking: { stage, ticket, switchTo } }: WaitingProps) {
+  const [free] = tablesOffered(game, ticket?.seats ?? 0, { max: 0n, fast: 0n });
+  if (free === undefined || readyNetwork()?.bots === undefined) return null;
+  const play = (level: BotLevel): void => {
+    joinedGame.value = undefined;
+    switchTo({ ...free, players: botsOf(readyNetwork(), level).slice(0, free.seats - 1) });
+  };
+  const labels = { easy: t("Easy"), medium: t("Medium"), hard: t("Hard") };
+  return (
+    <div class="bot-offer" role="group" aria-labelledby="bot-offer">
+      <strong id="bot-offer">{t("Start now against a bot")}</strong>
+      <div>
+        {BOT_LEVELS.map((level) => (
+          <button key={level} disabled={stage === "sitting"} onClick={() => play(level)}>
+            {labels[level]}
+          </button>
+        ))}
+      </div>
+      <small>{t("Free. It does not count toward ratings, tournaments or quests.")}</small>
+    </div>
   );
 }
