@@ -87,6 +87,7 @@ export async function startLocalSite(
     identity: { ...options.identity, port: identity },
     push: { port: await freePort() },
     sequencer: { ...local.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    bots: { port: await freePort() },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };

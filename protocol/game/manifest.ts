@@ -50,6 +50,13 @@ export const manifestSchema = texts.extend({
   redirects: z.array(secureUrl).max(8).optional(),
   /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
+  /** True for a game that mainly shows developers how to build one. Sites list it under "Examples". */
+  example: z.boolean().optional(),
+  /**
+   * True if a site's bots may play the game. They find their moves by searching the rules, so the players must take
+   * turns, every move must be one byte, and the state must hide nothing.
+   */
+  bots: z.boolean().optional(),
   /**
    * The game's fungible, transferable equipment items, each identified by its number in `GameAssets`. A player can
    * bring one to a table if the game's rules implement `IGameItems`.

@@ -10,6 +10,7 @@ import type { Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import type { Clock } from "../../runtime/ports";
+import { migrate } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
@@ -17,13 +18,18 @@ import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
 import { ask, type ServerError } from "../../sdk/site/server";
+import { INVITATIONS_SCHEMA, type InvitationTables } from "../web/invitations/invitationStore";
 import { SequencerFeed } from "../web/sequencerFeed";
+import { invitationCalls } from "./invitationCalls";
 import { addPushRoutes } from "./pushRoutes";
 import { sendNotification, type Notification, type SenderDeps } from "./pushSender";
 import { PushStore, type PushTables } from "./pushStore";
 import { TurnWatcher } from "./turnWatcher";
 
 const STEP_MS = 1_000;
+const INVITATIONS_MS = 2_000;
+/** How far back each search for invitations reaches beyond the previous one. It covers slow commits and clock skew. */
+const OVERLAP_MS = 10_000;
 const RELOAD_MS = 5_000;
 const SWEEP_MS = 600_000;
 /** Each game's rules have an EVM instance of their own. */
@@ -32,6 +38,8 @@ const CACHED_RULES = 32;
 /** Configuration of the push service. It contains no key that can spend funds. */
 export interface PushConfig extends Listening {
   readonly store: StoreLocation;
+  /** The web server's database of invitations. */
+  readonly invitations: StoreLocation;
   /** The origin at which players reach the web app. */
   readonly origin: string | undefined;
   /** URLs of the sequencer and of the site's web server. */
@@ -48,18 +56,21 @@ export async function startPush(
   log: Log,
   { clock = systemClock, request }: Pick<SenderDeps, "request"> & { readonly clock?: Clock } = {},
 ): Promise<Started> {
-  const engine = openEngine<PushTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
+  const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
+  const engine = openEngine<PushTables>(config.store, onError);
+  const invitations = openEngine<InvitationTables>(config.invitations, onError);
   const [app, closing] = [createHttpApi(config.proxies, log, config.tokenSecretFile), new AbortController()];
   const closables = [
     { name: "notifications", close: async () => closing.abort() },
     { name: "push", close: () => app.close() },
     { name: "store", close: () => engine.close() },
+    { name: "invitations", close: () => invitations.close() },
   ];
   try {
     const store = await PushStore.open(engine, generateVAPIDKeys());
+    await migrate(invitations, INVITATIONS_SCHEMA);
     // Push services accept only an HTTPS origin as the contact.
     const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";
-    const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
     const notify = (notification: Notification): void =>
       void sendNotification({ store, subject, clock, log, request }, notification, closing.signal).catch(onError);
     const api = new SequencerApi(config.sequencer, fetch);
@@ -79,7 +90,13 @@ export async function startPush(
           { clock, maxBackoffMs: 10_000, onError },
           signal,
         );
+    let searchedAt = clock.now();
     const parts = [
+      every(INVITATIONS_MS, async () => {
+        const now = clock.now();
+        (await invitationCalls(invitations.db, searchedAt - OVERLAP_MS, now)).forEach(notify);
+        searchedAt = now;
+      }),
       every(RELOAD_MS, () => turns.reload()),
       every(SWEEP_MS, () => store.sweep(Math.floor(clock.now() / 1_000))),
       every(STEP_MS, () => {

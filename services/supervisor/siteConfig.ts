@@ -17,6 +17,7 @@ import { parseSettings, readSettings, configError } from "../../runtime/config/s
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
+import { botsSettings, type BotsConfig } from "../bots/botsConfig";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
@@ -62,6 +63,21 @@ const tournament = z
     return { gameId: game, from: start, until: start + 60 * minutes };
   });
 
+const wagers = z.strictObject({
+  enabled: z.boolean("expected true or false").default(true),
+  minimumAge: z.int("expected an age in years, such as 18").min(1).max(99).optional(),
+});
+
+const link = z.url({ protocol: /^https$/, error: "expected a URL that starts with https://" }).max(300);
+const links = z.strictObject({
+  terms: link.optional(),
+  contact: z
+    .union([link, z.email().transform((email) => `mailto:${email}`)], "expected an email address or an https:// URL")
+    .optional(),
+  developerGuide: link.optional(),
+  source: link.optional(),
+});
+
 export const siteChainSchema = chains.element.extend({
   ...{ title: label.optional(), nativeSymbol: label.optional(), walletRpc: httpUrl.optional() },
   visitorRpcUrl: httpUrl.optional(),
@@ -69,7 +85,7 @@ export const siteChainSchema = chains.element.extend({
 });
 
 const ownSequencer = sequencerSchema
-  .omit({ directory: true, origin: true })
+  .omit({ directory: true, origin: true, wagers: true })
   .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies, url: httpUrl.optional() });
 
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
@@ -84,6 +100,8 @@ export const siteSchema = z.strictObject({
   machines: machinesSchema,
   stake: nativeAmount.transform(floorAmount).prefault(0.001),
   certifiedAbove: nativeAmount.prefault(0.1),
+  wagers: wagers.prefault({}),
+  links: links.prefault({}),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
@@ -102,6 +120,7 @@ export const siteSchema = z.strictObject({
   nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
   push: z.strictObject({ port: listening.port }).prefault({}),
+  bots: botsSettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -125,7 +144,7 @@ export type SiteGames = Readonly<Record<GameName, number>>;
  */
 export interface SiteConfig extends Pick<
   SiteFile,
-  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
+  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "wagers" | "links" | "logLevel"
 > {
   readonly path: string;
   readonly directory: string;
@@ -149,6 +168,7 @@ export interface SiteConfig extends Pick<
   readonly nostr: NostrConfig & StorageConfig & Listening;
   readonly identity: IdentityConfig & Listening;
   readonly push: PushConfig;
+  readonly bots: BotsConfig;
   /**
    * Highest wager, in wei, at which the web app reveals a player's secret without waiting for the validators' batch
    * certificate.
@@ -222,7 +242,9 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
     ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
+  const invitations = shared ?? { sqlite: join(directory, "web/invitations.sqlite") };
   const push = {
+    invitations,
     ...{ ...place(11, file.push), ...behindWeb, origin: file.origin, sequencer: sequencerUrl, web: urlOf(file.web) },
     store: shared ?? { sqlite: join(directory, "push/push.sqlite") },
   };
@@ -230,6 +252,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     push: urlOf(push),
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: own !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
+    ...{ bots: urlOf(place(10, file.bots)), store: invitations },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...webOf(file, chains, folder), totalCallsPerSecond: sharedRpc.totalCallsPerSecond },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -238,6 +261,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
     ...{ visitorRpc, layout, push },
+    bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, shared),
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };
@@ -282,6 +306,18 @@ function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
     appDirectory: web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, web.appDirectory),
     airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
+}
+
+function botsOf(
+  own: Pick<BotsConfig, "maxSeats" | "host" | "port" | "proxies" | "tokenSecretFile">,
+  web: Listening & Pick<BotsConfig, "sequencer" | "sponsor" | "ownsSequencer">,
+  { chainId, rollup }: { readonly chainId: number; readonly rollup: string },
+  directory: string,
+  store: BotsConfig["store"] = { sqlite: join(directory, "bots/bots.sqlite") },
+): BotsConfig {
+  const { sequencer, sponsor, ownsSequencer } = web;
+  const [keyFile, venue] = [join(directory, "bots/bots.key"), { chainId: BigInt(chainId), rollup }];
+  return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, store, venue };
 }
 
 const sponsorContracts = ({ contracts }: Deployed) => ({
@@ -372,7 +408,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
     const sequencer =
-      "batch" in given ? { ...given, origin: file.origin, directory: join(directory, name, "log") } : undefined;
+      "batch" in given ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") } : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(

@@ -2,7 +2,7 @@
 export const TEXTS = {
   en: {
     move: { title: "Your move", body: "Return to your game before the clock runs out." },
-    invitation: { title: "Your invitation was accepted", body: "Your opponent is waiting for you." },
+    invitation: { title: "Your opponent is here", body: "Open the invitation to start your game." },
     offline: {
       title: "You are offline",
       body: "This site cannot be reached. Your account and funds are safe. If you are in a game, your clock is still running.",
@@ -11,7 +11,7 @@ export const TEXTS = {
   },
   "zh-Hans": {
     move: { title: "轮到你了", body: "请在超时前回到对局。" },
-    invitation: { title: "你的邀请已被接受", body: "对手正在等你。" },
+    invitation: { title: "对手来了", body: "打开邀请即可开始对局。" },
     offline: {
       title: "网络已断开",
       body: "暂时无法连接到本站。你的账户和资金是安全的。如果你正在对局，计时仍在继续。",

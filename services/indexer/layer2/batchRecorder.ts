@@ -43,7 +43,7 @@ interface RecorderDeps {
   readonly readers: Readers;
   readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
-  readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days">;
+  readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days" | "bots">;
 }
 
 /**
@@ -98,7 +98,7 @@ export async function recordBatch(
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
-    if (invalidSegment === undefined) await recordResults(inner, endings);
+    if (invalidSegment === undefined) await recordResults(inner, endings, config.bots);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
     await inner.query("delete from indexer_replays where id < ?", [replayId(daysAgo(config.replayDays), "")]);
     const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);

@@ -1,3 +1,4 @@
+import { includesBot, type BotRoster } from "../../../protocol/api/bots";
 import type { GameResult } from "../../../protocol/api/indexerApi";
 import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../changes";
@@ -29,9 +30,9 @@ const pointsOf = (shares: readonly number[], seat: number): number =>
 
 /**
  * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
- * posted batches.
+ * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent.
  */
-export async function recordResults(store: IndexerStore, endings: readonly Ending[]): Promise<void> {
+export async function recordResults(store: IndexerStore, endings: readonly Ending[], bots: BotRoster = {}): Promise<void> {
   const [first] = endings;
   if (first === undefined) return;
   const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
@@ -53,7 +54,7 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
     // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
-    if (new Set(seats).size < seats.length) continue;
+    if (new Set(seats).size < seats.length || includesBot({ bots }, seats)) continue;
     rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
   }
   await changes.write(store);
@@ -68,8 +69,9 @@ function rate(
   standings: Map<string, Standing>,
   pairs: Map<string, number>,
   pairId: (...owners: unknown[]) => string,
-  { key, gameId, seats, shares, stake }: Ending,
+  { key, ...result }: Ending,
 ): void {
+  const { gameId, seats, shares, stake } = result;
   const counts = (seat: number, other: number): boolean =>
     (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
   const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };
@@ -79,6 +81,10 @@ function rate(
     shares,
     counts,
   );
+  if (seats.some((_, seat) => seats.some((_, other) => other !== seat && counts(seat, other)))) {
+    const changed = before.map(({ rating }, seat) => ({ before: rating, after: ratings[seat] ?? rating }));
+    changes.set("result", result.table, { ...result, ratings: changed });
+  }
   if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
     changes.set(
       "points",

@@ -4,6 +4,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
+import { allowsWager } from "../../../protocol/api/siteNetwork";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
@@ -37,7 +38,7 @@ const whole = z
   .int()
   .min(1)
   .max(2 ** 32 - 1);
-const ticket = z.strictObject({
+export const ticket = z.strictObject({
   ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(MAX_PLAYERS) },
   ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
   room: z.string().max(80).optional(),
@@ -46,9 +47,11 @@ const ticket = z.strictObject({
     .max(MAX_PLAYERS)
     .optional(),
 });
+/** The fields by which a player signs a ticket. */
+export const signedBy = { account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) };
 const message = z.discriminatedUnion("type", [
   z.object({ type: z.literal("hello") }),
-  z.object({ type: z.literal("ticket"), ticket, account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) }),
+  z.object({ type: z.literal("ticket"), ticket, ...signedBy }),
   z.object({ type: z.literal("seated"), session: whole }),
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
@@ -61,7 +64,7 @@ type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
  */
 export function addLobby(
   app: FastifyInstance,
-  config: Upstreams & Pick<WebConfig, "proxies">,
+  config: Upstreams & Pick<WebConfig, "proxies"> & Partial<Pick<WebConfig, "network">>,
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
@@ -81,6 +84,8 @@ export function addLobby(
     }
     if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
     challenges.set(client, undefined);
+    if (config.network && !allowsWager(config.network(), given.ticket.stake))
+      return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") send(client, { type: "rejected", error: queuedPlayer });
     else lobby.add(client, queuedPlayer);
@@ -114,7 +119,7 @@ export function addLobby(
   });
 }
 
-const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
+export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
   new SequencerApi(sequencer, fetchFor(ownsSequencer ? source : anonymousClient(source.ip)));
 
 /**
@@ -134,7 +139,7 @@ async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<C
  * Checks that a matchmaking ticket is signed by one of the account's keys, and that this key may play the game and can
  * pay the wager. Throws if the sequencer is unavailable.
  */
-async function check(
+export async function check(
   upstreams: Upstreams,
   source: Client,
   challenge: string,
