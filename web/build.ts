@@ -43,8 +43,8 @@ async function buildWebApp(): Promise<void> {
   // Vite is an ES module and this file is CommonJS, so it needs a dynamic import.
   const { build } = await import("vite");
   const [samples, world] = [packSamples(), packWorld()];
-  // Game boards are bundled separately. Phaser is the only package that they use and the web app does not.
-  const bundled = [require.resolve("phaser")];
+  // Game boards are bundled separately, but use no package that the web app does not.
+  const bundled: string[] = [];
   const collect = {
     name: "collect",
     renderChunk: (_code: string, { moduleIds }: { moduleIds: string[] }) => void bundled.push(...moduleIds),

@@ -1,7 +1,8 @@
-import { useEffect, useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { secretsOf } from "../../../sdk/board/choices";
+import type { BoardTable } from "../../../sdk/board/connect";
 import {
-  FACES,
   liarsDice,
   ownDice,
   type LiarsDiceChoice,
@@ -10,169 +11,177 @@ import {
 } from "../../../sdk/games/liarsDice";
 import { simpleLiarsDice } from "../../../sdk/games/simplePlayers";
 import { mount, nameOf, say, type BoardProps } from "../shell/mount";
+import { useIsRecent } from "../shell/motion";
+import { Prompt } from "../shell/Prompt";
+import { useSounds } from "../shell/sound";
+import { Cup, Die } from "./art";
+import { Action, Bidding } from "./Bidding";
+import { biddingPrompt, challengePrompt, showdownPrompt } from "./texts";
 import "./board.css";
 
 type Props = BoardProps<LiarsDiceView, LiarsDiceChoice>;
 
-/** Pips of each face on a grid of three by three. */
-const PIPS = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
+/** How long the call of "Liar!" stands before the cups are lifted. */
+const CALL_MS = 800;
+/** How long the dice roll. The buttons ignore taps meanwhile, because they replace the "Next round" button. */
+const ROLL_MS = 600;
+/** How long the last showdown stays in view before the host shows the result. */
+const LAST_SHOWDOWN_MS = 3_600;
 
-const Die = ({ face, counts }: { readonly face: number | undefined; readonly counts?: boolean }) => (
-  <svg
-    viewBox="0 0 24 24"
-    class={`die ${face === undefined ? "hidden" : counts ? "counts" : ""}`}
-    role="img"
-    aria-label={`${face ?? say("hidden", "隐藏")}`}
-  >
-    <rect x="1.5" y="1.5" width="21" height="21" rx="5" />
-    {PIPS[(face ?? 0) - 1]?.map((pip) => (
-      <circle cx={6.5 + 5.5 * (pip % 3)} cy={6.5 + 5.5 * Math.floor(pip / 3)} r="1.9" />
-    ))}
-  </svg>
-);
-
-interface CupsProps extends Pick<Props, "table"> {
-  readonly hands: readonly (readonly (number | undefined)[])[];
-  readonly showdown?: LiarsDiceShowdown;
+/** Returns the last showdown, unless a player has resigned or timed out since. */
+function lastShowdown({ showdown, dice }: LiarsDiceView): LiarsDiceShowdown | undefined {
+  const fits = showdown?.hands.every((hand, at) => dice[at] === hand.length - Number(at === showdown.loser));
+  return fits ? showdown : undefined;
 }
 
-const Cups = ({ table, hands, showdown }: CupsProps) => (
-  <ul class="cups">
-    {hands.map((hand, player) => (
-      <li class={`${player === table.seat ? "own" : ""} ${player === showdown?.loser ? "loser" : ""}`}>
-        {nameOf(player, table)}
-        <span>
-          {hand.length === 0
-            ? say("out", "出局")
-            : hand.map((face) => <Die face={face} counts={face === showdown?.face} />)}
-        </span>
-      </li>
-    ))}
-  </ul>
-);
+/** Returns the player who challenged, which is the next one with dice after the bidder. */
+const challengerOf = ({ hands, bidder }: LiarsDiceShowdown): number =>
+  hands.map((_, at) => (bidder + 1 + at) % hands.length).find((player) => hands[player]?.length) ?? bidder;
+
+/**
+ * Returns the showdown to display. A player sees it until they dismiss it. A spectator, a replay and a player who is
+ * out have nothing to decide, so they see it until the next bid.
+ */
+function useShowdown({ table, view, seen }: Props) {
+  const last = lastShowdown(view);
+  const key = last && JSON.stringify(last);
+  // After a reload in the middle of a round, the previous round's showdown is old news.
+  const [dismissed, setDismissed] = useState(view.bid && key);
+  const isPlaying = table.note !== null && Boolean(view.dice[table.seat ?? -1]);
+  const isShown = view.phase === "over" || (isPlaying ? dismissed !== key : view.bid === undefined);
+  const event = isShown && seen[0] !== undefined && JSON.stringify(seen[0].showdown) !== key ? key : undefined;
+  const isCalling = useIsRecent(event, CALL_MS);
+  useSounds(event, { shout: 0, [last?.loser === table.seat ? "setback" : "coins"]: CALL_MS + 300 });
+  return { showdown: isShown ? last : undefined, isCalling, isPlaying, dismiss: () => setDismissed(key) };
+}
+
+/** Returns the player's dice of this round. They stay known while the round's showdown is being settled. */
+function useOwnDice({ table, view }: Props): readonly number[] {
+  const [own, setOwn] = useState({ round: -1, dice: [] as readonly number[] });
+  useEffect(() => {
+    void ownDice(view, table.seat ?? -1, secretsOf(table)).then((dice) => dice && setOwn({ round: view.round, dice }));
+  }, [view]);
+  return own.round === view.round && table.note !== null ? own.dice : [];
+}
 
 function Board(props: Props) {
-  const { table, view, seen } = props;
-  const [own, setOwn] = useState<readonly number[]>([]);
-  const [dismissed, dismiss] = useState("");
-  useEffect(() => void ownDice(view, table.seat ?? -1, secretsOf(table)).then((dice) => setOwn(dice ?? [])), [view]);
-  const { showdown, bid, round } = view;
-  // A player's showdown stays until it is dismissed, a spectator's until the next bid.
-  if (showdown && (table.seat === null ? bid === undefined : dismissed !== JSON.stringify(showdown)))
-    return <Showdown table={table} showdown={showdown} next={() => dismiss(JSON.stringify(showdown))} />;
-  const hands = view.dice.map((count, player) =>
-    Array.from({ length: count }, (_, at) => (player === table.seat ? own[at] : undefined)),
-  );
-  const bids = seen.slice(seen.findLastIndex((each) => each.round !== round || !each.bid) + 1);
-  const earlier = [...new Set(bids.map((each) => `${each.bid?.quantity} × ${each.bid?.face}`))].slice(0, -1).reverse();
-  const total = view.dice.reduce((sum, count) => sum + count);
+  const { table, view } = props;
+  const [{ showdown, isCalling, isPlaying, dismiss }, own] = [useShowdown(props), useOwnDice(props)];
+  const bid = showdown ?? view.bid;
+  const roll = showdown === undefined && own.length > 0 ? `round ${view.round}` : undefined;
+  const isRolling = useIsRecent(roll, ROLL_MS);
+  useSounds(roll, { rattle: 0 });
+  useSounds(!showdown && bid && `${bid.quantity} ${bid.face}`, { knock: 0 });
+  const seats = view.dice.map((count, player) => {
+    const known = player === table.seat ? own : [];
+    const hand = showdown?.hands[player] ?? Array.from({ length: count }, (_, at) => known[at]);
+    const isOpen = showdown ? !isCalling || player === table.seat : known.length > 0;
+    const isLoser = !isCalling && player === showdown?.loser;
+    const isDue = !showdown && view.phase === "bid" && view.turn === player;
+    return <Seat key={player} {...{ table, player, hand, isOpen, isLoser, isDue }} face={bid?.face} />;
+  });
+  // The opponents sit in the order in which they bid after the player.
+  const others = [...seats.slice((table.seat ?? -1) + 1), ...seats.slice(0, table.seat ?? 0)];
+  const verdict =
+    showdown && (isCalling ? challengePrompt(table, challengerOf(showdown)) : showdownPrompt(table, showdown));
+  const isShaking = !showdown && (isRolling || view.phase === "commit" || view.phase === "mix");
   return (
-    <div class="liars-dice">
-      <Cups table={table} hands={hands} />
-      <p class="bid" aria-live="polite">
-        {bid ? (
-          <>
-            {nameOf(bid.bidder, table)}: {bid.quantity} × <Die face={bid.face} />
-          </>
-        ) : (
-          say("No bid yet", "还没有人叫点")
-        )}
-      </p>
-      <p class="bids">
-        {say(`${total} dice in play`, `共 ${total} 颗骰子`)}
-        {earlier.length > 0 && ` · ${say("earlier bids", "之前")}: ${earlier.join(", ")}`}
-      </p>
-      {own.length > 0 && <Bidding key={`${round} ${bid?.quantity} ${bid?.face}`} {...props} own={own} total={total} />}
-    </div>
-  );
-}
-
-function Showdown({
-  table,
-  showdown,
-  next,
-}: Pick<Props, "table"> & { readonly showdown: LiarsDiceShowdown; next(): void }) {
-  const { hands, quantity, face, bidder, loser } = showdown;
-  const [found, name] = [hands.flat().filter((die) => die === face).length, nameOf(loser, table)];
-  const loses = loser === table.seat ? "You lose a die." : `${name} loses a die.`;
-  return (
-    <div class="liars-dice">
-      <Cups table={table} hands={hands} showdown={showdown} />
-      <div role="status">
-        <p>
-          {say("Challenged bid by ", "被开的叫点，")}
-          {nameOf(bidder, table).toLowerCase()}
-          {say(": ", "：")}
-          {quantity} × <Die face={face} />
-        </p>
-        <p class="verdict">
-          {found < quantity
-            ? say(`A bluff: ${found} on the table.`, `只有 ${found} 颗。`)
-            : say(`The bid holds: ${found} on the table.`, `确有 ${found} 颗。`)}{" "}
-          {say(loses, `${name}失去一颗骰子。`)}
-        </p>
-      </div>
-      {table.seat !== null && table.shares === null && (
-        <button class="primary" onClick={next}>
-          {say("Next round", "下一轮")}
-        </button>
+    <div class={`scene liars-dice ${isShaking ? "shaking" : ""}`}>
+      <ul class="cups others">{others}</ul>
+      <CurrentBid {...props} bid={bid} isCalled={isCalling || view.phase === "show"} />
+      <Prompt {...(verdict ?? biddingPrompt(table, view))} />
+      {table.seat !== null && <ul class="cups own">{seats[table.seat]}</ul>}
+      {isPlaying && (
+        <Tray mode={showdown ? "showdown" : "bidding"}>
+          {table.shares !== null ? null : showdown ? (
+            <Action class="raise next" run={!isCalling && dismiss}>
+              {say("Next round", "下一轮")}
+            </Action>
+          ) : (
+            <Bidding {...props} own={own} choices={isRolling ? [] : props.choices} />
+          )}
+        </Tray>
       )}
     </div>
   );
 }
 
-/** Begins at the lowest bid for the face of which the player has most. */
-function Bidding({
-  view: { bid },
-  choices,
-  choose,
-  own,
-  total,
-}: Props & { readonly own: readonly number[]; readonly total: number }) {
-  const count = (of: number): number => own.filter((die) => die === of).length;
-  const [face, setFace] = useState<number>(FACES.reduce((best, each) => (count(each) >= count(best) ? each : best)));
-  const [typed, setQuantity] = useState(1);
-  const min = bid === undefined ? 1 : bid.quantity + Number(face <= bid.face);
-  const quantity = Math.min(Math.max(typed, min), total);
+interface SeatProps {
+  readonly table: BoardTable;
+  readonly player: number;
+  readonly hand: readonly (number | undefined)[];
+  /** The face of the current bid. */
+  readonly face: number | undefined;
+  readonly isOpen: boolean;
+  readonly isLoser: boolean;
+  readonly isDue: boolean;
+}
+
+const Seat = ({ table, player, hand, face, isOpen, isLoser, isDue }: SeatProps) => (
+  <li
+    class={Object.entries({ open: isOpen, loser: isLoser, due: isDue })
+      .flatMap(([name, is]) => (is ? name : []))
+      .join(" ")}
+  >
+    <span class="name">
+      {nameOf(player, table)}
+      {hand.length === 0 ? say(" (out)", "（出局）") : isLoser && " −1"}
+    </span>
+    <div class="mat">
+      {hand.map((die, place) => (
+        <Die face={isOpen ? die : undefined} counts={die === face} place={place} />
+      ))}
+      {hand.length > 0 && <Cup count={hand.length} />}
+    </div>
+  </li>
+);
+
+/** The bid in the middle of the table, next to the earlier bids of this round. */
+function CurrentBid({ table, view, seen, bid, isCalled }: Props & { bid: LiarsDiceView["bid"]; isCalled: boolean }) {
+  const round = seen.slice(seen.findLastIndex((each) => each.round !== view.round || !each.bid) + 1);
+  const rank = (each: typeof bid): number => 10 * (each?.quantity ?? 0) + (each?.face ?? 0);
+  const lower = round.flatMap((each) => (each.bid && bid === view.bid && rank(each.bid) < rank(bid) ? each.bid : []));
+  const earlier = [...new Map(lower.map((each) => [rank(each), each])).values()].sort((a, b) => rank(a) - rank(b));
   return (
-    <>
-      <div class="faces" role="group" aria-label={say("Face", "点数")}>
-        {FACES.map((each) => (
-          <button aria-pressed={face === each} onClick={() => setFace(each)}>
-            <Die face={each} />
-          </button>
+    <div class="middle">
+      <ol class="earlier" aria-label={say("Earlier bids", "之前的叫点")}>
+        {earlier.slice(-3).map(({ quantity, face }) => (
+          <li>
+            {quantity} × <Die face={face} />
+          </li>
         ))}
-      </div>
-      <div class="numbers">
-        <button
-          class="step"
-          aria-label={say("Fewer", "减少")}
-          disabled={quantity <= min}
-          onClick={() => setQuantity(quantity - 1)}
-        >
-          −
-        </button>
-        <button
-          class="primary"
-          disabled={choices.length === 0 || min > total}
-          onClick={() => choose({ quantity, face })}
-        >
-          {say("Bid", "叫")} {quantity} × {face}
-        </button>
-        <button
-          class="step"
-          aria-label={say("More", "增加")}
-          disabled={quantity >= total}
-          onClick={() => setQuantity(quantity + 1)}
-        >
-          +
-        </button>
-        <button disabled={!choices.includes("doubt")} onClick={() => choose("doubt")}>
-          {say("Liar!", "开")}
-        </button>
-      </div>
-    </>
+      </ol>
+      {bid ? (
+        <p key={rank(bid)} class={bid.bidder === table.seat ? "bid mine" : "bid"}>
+          <small>{nameOf(bid.bidder, table)}</small> {bid.quantity} × <Die face={bid.face} />
+        </p>
+      ) : (
+        <p class="bid empty">{say("No bid yet", "还没有人叫点")}</p>
+      )}
+      {isCalled && (
+        <b class="call" aria-hidden="true">
+          {say("Liar!", "开！")}
+        </b>
+      )}
+    </div>
   );
 }
 
-mount(liarsDice, simpleLiarsDice, Board);
+/** Holds the player's buttons. When they are replaced, the keyboard focus moves on to the new ones. */
+function Tray({ mode, children }: { readonly mode: string; readonly children: ComponentChildren }) {
+  const tray = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (document.hasFocus() && document.activeElement === document.body)
+      tray.current?.querySelector<HTMLElement>(".next, [aria-pressed=true]")?.focus({ preventScroll: true });
+  }, [mode]);
+  return (
+    <div class="tray" ref={tray}>
+      {children}
+    </div>
+  );
+}
+
+mount(liarsDice, simpleLiarsDice, Board, (view) => ({
+  scores: view.dice,
+  animationMs: lastShowdown(view) ? LAST_SHOWDOWN_MS : 0,
+}));

@@ -3,9 +3,10 @@ import {
   endedRound,
   rockPaperScissors,
   type RockPaperScissorsChoice as Choice,
+  type RockPaperScissorsView,
 } from "../../../sdk/games/rockPaperScissors";
 import { simpleRockPaperScissors } from "../../../sdk/games/simplePlayers";
-import { mount, nameOf, say } from "../shell/mount";
+import { mount, nameOf, say, type BoardProps } from "../shell/mount";
 import "./board.css";
 
 const SHAPES = {
@@ -25,7 +26,7 @@ const Hand = ({ hand }: { readonly hand: Choice | undefined }) => (
 const wordFor = (hand: Choice): string =>
   ({ rock: say("Rock", "石头"), paper: say("Paper", "布"), scissors: say("Scissors", "剪刀") })[hand];
 
-mount(rockPaperScissors, simpleRockPaperScissors, ({ table, view, seen, choices, choose }) => {
+function Board({ table, view, seen, choices, choose }: BoardProps<RockPaperScissorsView, Choice>) {
   const own = table.seat ?? 0;
   const before = seen.findLast(({ played }) => played === view.played - 1);
   const { choices: hands, winner } = (before && endedRound(before, view)) ?? {};
@@ -69,4 +70,6 @@ mount(rockPaperScissors, simpleRockPaperScissors, ({ table, view, seen, choices,
       )}
     </div>
   );
-});
+}
+
+mount(rockPaperScissors, simpleRockPaperScissors, Board, ({ wins }) => ({ scores: wins, animationMs: 1_500 }));

@@ -1,8 +1,10 @@
 import "./board.css";
 import { render, type ComponentType } from "preact";
+import type { GameSummary } from "../../../protocol/game/tableProtocol";
 import { choose, moveUnasked } from "../../../sdk/board/choices";
 import { connect, type BoardTable } from "../../../sdk/board/connect";
 import type { GameBoard, SimplePlayer } from "../../../sdk/games/gameBoard";
+import { setMuted } from "./sound";
 
 export interface BoardProps<View, Choice> {
   readonly table: BoardTable;
@@ -24,11 +26,15 @@ export function nameOf(player: number, { seat, seats }: BoardTable): string {
   return seats === 2 && seat !== null ? say("Opponent", "对方") : say(`Player ${player + 1}`, `玩家 ${player + 1}`);
 }
 
-/** Draws each table by a component, and makes the moves that need no person. */
+/**
+ * Renders every table update with a component, and makes the moves that need no decision.
+ * @param summaryOf Returns the scores of a finished game, for the host's result card.
+ */
 export function mount<View, Choice>(
   game: GameBoard<View, Choice>,
   bot: SimplePlayer<View, Choice>,
   Board: ComponentType<BoardProps<View, Choice>>,
+  summaryOf?: (view: View) => GameSummary,
 ): void {
   const seen: View[] = [];
   connect((table) => {
@@ -43,6 +49,8 @@ export function mount<View, Choice>(
     if (table.isBot) return;
     const view = game.read(table.state);
     seen.push(view);
+    setMuted(table.isMuted === true);
+    if (table.shares !== null && summaryOf !== undefined) void table.summarize(summaryOf(view));
     const choices = table.canPlay ? game.choices(view, table.seat ?? -1) : [];
     render(
       <Board {...{ table, view, seen, choices }} choose={(choice) => void choose(game, table, choice)} />,

@@ -16,21 +16,24 @@ function holderOf(mark: number | undefined, seat: number | null): string {
 }
 
 mount(ticTacToe, simpleTicTacToe, ({ table, view, choices, choose }) => (
-  <div class="tic-tac-toe">
-    {view.cells.map((mark, cell) => {
-      const [row, column] = [Math.floor(cell / 3) + 1, (cell % 3) + 1];
-      // Until the player's first move, the free cells show which mark is theirs.
-      const shown = choices.includes(cell) && !view.cells.includes(table.seat ?? 0) ? (table.seat ?? 0) : mark;
-      return (
-        <button
-          class={view.line?.includes(cell) ? "winning" : ""}
-          aria-label={`${say(`Row ${row}, column ${column}`, `第 ${row} 行第 ${column} 列`)}: ${holderOf(mark, table.seat)}`}
-          aria-disabled={!choices.includes(cell)}
-          onClick={() => choices.includes(cell) && choose(cell)}
-        >
-          {shown !== undefined && <Mark key={mark} player={shown} />}
-        </button>
-      );
-    })}
-  </div>
+  <>
+    <div class="tic-tac-toe">
+      {view.cells.map((mark, cell) => {
+        const [row, column] = [Math.floor(cell / 3) + 1, (cell % 3) + 1];
+        return (
+          <button
+            class={view.line?.includes(cell) ? "winning" : ""}
+            aria-label={`${say(`Row ${row}, column ${column}`, `第 ${row} 行第 ${column} 列`)}: ${holderOf(mark, table.seat)}`}
+            aria-disabled={!choices.includes(cell)}
+            onClick={() => choices.includes(cell) && choose(cell)}
+          >
+            {mark !== undefined && <Mark player={mark} />}
+          </button>
+        );
+      })}
+    </div>
+    {table.seat !== null && (
+      <p>{say(`You play ${holderOf(table.seat, null)}.`, `你执${holderOf(table.seat, null)}。`)}</p>
+    )}
+  </>
 ));

@@ -41,7 +41,7 @@ export function BoardFrame({ board, position, earlier, play, isBot = false, onSu
     useRef<FramedBoard | undefined>(undefined),
     useRef({ play, onSummary }),
   ];
-  const [hasEscaped, isPaused] = [useSignal(false), useKeyboardNeeded()];
+  const [hasEscaped, isLoaded, isPaused] = [useSignal(false), useSignal(false), useKeyboardNeeded()];
   latest.current = { play, onSummary };
   const muted = isBot || isMuted.value;
   useLayoutEffect(() => {
@@ -54,6 +54,7 @@ export function BoardFrame({ board, position, earlier, play, isBot = false, onSu
       onSummary: (summary) => latest.current.onSummary?.(summary),
       onEscape: () => (hasEscaped.value = true),
     });
+    frame.addEventListener("load", () => (isLoaded.value = true));
     box.current?.append(frame);
     // Keep the connection open, so that a move that the board has already sent still arrives.
     return () => frame.remove();
@@ -67,6 +68,7 @@ export function BoardFrame({ board, position, earlier, play, isBot = false, onSu
   }, [board, isPaused, muted, JSON.stringify(position)]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
+      {!isLoaded.value && !isPaused && !isBot && <p class="muted board-loading">{t("Loading…")}</p>}
       {isPaused && !isBot && <p class="muted">{t("The board is hidden so that it cannot read what you type.")}</p>}
       {hasEscaped.value && (
         <p class="problem" role="alert">
