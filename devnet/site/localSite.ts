@@ -27,6 +27,8 @@ export interface LocalSite {
   readonly url: string;
   /** The URL of the site's sequencer. */
   readonly sequencer: string;
+  /** The path of its configuration file. */
+  readonly config: string;
   /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
   listening(): Promise<void>;
   /** Resolves when all services report that they are ready. */
@@ -104,6 +106,7 @@ export async function startLocalSite(
     );
   return {
     ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
+    config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};

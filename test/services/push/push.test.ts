@@ -14,11 +14,13 @@ import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { parseSession, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
+import { invitationCalls } from "../../../services/push/invitationCalls";
 import { isPushEndpoint } from "../../../services/push/pushEndpoint";
 import { addPushRoutes } from "../../../services/push/pushRoutes";
 import { sendNotification, type Notification } from "../../../services/push/pushSender";
 import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
 import { PATIENCE_MS, TurnWatcher } from "../../../services/push/turnWatcher";
+import { InvitationStore, type InvitationTables } from "../../../services/web/invitations/invitationStore";
 import { PushDevice } from "../../support/pushDevice";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -206,6 +208,21 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         await send(201);
         expect([sent, await store.subscriptionsOf([ADA])]).to.deep.equal([[], []]);
       });
+    });
+
+    it("calls an invitation's other players when one of them accepts", async () => {
+      const invitations = openEngine<InvitationTables>({ sqlite: ":memory:" }, () => undefined);
+      const open = new InvitationStore(invitations, clock, () => undefined);
+      const settings = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 600, allowsItems: false };
+      const called = async (since: number) =>
+        (await invitationCalls(invitations.db, since, clock.now())).map(({ owner, message }) => [owner, message.id]);
+      await open.create({ id: "a", host: ADA, language: "en", address: "" }, settings);
+      expect(await called(0)).to.deep.equal([]);
+      await open.apply({ type: "join", id: "a" }, BOB);
+      expect([await called(0), await called(clock.now())]).to.deep.equal([[[ADA, "a"]], []]);
+      await open.apply({ type: "leave", id: "a" }, ADA);
+      expect(await called(0)).to.deep.equal([]);
+      await invitations.close();
     });
 
     describe("a watched table", () => {

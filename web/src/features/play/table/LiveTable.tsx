@@ -6,6 +6,7 @@ import { paidOf } from "../../../../../protocol/layer2/transition/turns";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
 import type { Table, TableView } from "../../../../../sdk/site/table";
+import { notifyOfTurns } from "../../../account/notifications";
 import { playOnHere } from "../../../account/player";
 import { ChatButton } from "../../friends/ChatButton";
 import { isUnavailable } from "../../../chain/networkState";
@@ -58,7 +59,11 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const [owners, { stake, deadline }] = [session.players.map(({ owner }) => owner), session];
   const uncounted = useCounting(game, first, seat);
   hasRun.current ||= phase === "playing";
-  useEffect(() => playerAccount && sound("begin"), []);
+  useEffect(() => {
+    if (playerAccount === undefined) return;
+    sound("begin");
+    void notifyOfTurns(playerAccount, first.index);
+  }, []);
   useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), localize(game.manifest).name);
   // A table that is already paid out still opens as a live one until its last batch is posted.
   if (phase === "gone") return <FinishedTable name={tableName(first)} />;

@@ -1,4 +1,5 @@
 import { useEffect } from "preact/hooks";
+import { isSubscribed } from "../../../account/notifications";
 import { isTurnAlerted } from "../../../account/turnAlert";
 import { t } from "../../../ui/language";
 import { sound } from "../board/sound";
@@ -12,7 +13,7 @@ const MARK = `● ${t("Your move")} · `;
 
 /**
  * Alerts the player that it is their turn, by changing the page title and playing a sound. If the tab is hidden and
- * notifications are allowed, it also shows a notification.
+ * notifications are allowed, it also shows a notification, unless a push message is going to.
  */
 export function useTurnAlert(isDue: boolean, game: string): void {
   useEffect(() => {
@@ -24,7 +25,7 @@ export function useTurnAlert(isDue: boolean, game: string): void {
       isTurnAlerted.value = true;
       titles.observe(document.head, { childList: true, subtree: true });
       sound("turn");
-      if (document.hidden) notify(game);
+      if (document.hidden && !isSubscribed.value) notify(game);
     }, SETTLE_MS);
     return () => {
       clearTimeout(timer);

@@ -1,5 +1,6 @@
-import { useSignal } from "@preact/signals";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { NotificationSwitch } from "../../../account/NotificationSwitch";
+import { remembered } from "../../../account/remembered";
 import { t } from "../../../ui/language";
 import { showSheet } from "../../../ui/Sheet";
 import { BoardNotice } from "../board/BoardFrame";
@@ -16,24 +17,11 @@ export function showMenu({ manifest }: HostedGame, clock: string | undefined, re
       <RulesList manifest={manifest} />
       {clock && <p>{clock}</p>}
       <div class="actions">
-        {clock && <Switches />}
+        {clock && remembered.value && <NotificationSwitch />}
         <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>
       </div>
       {clock && <p class="muted">{t("Anyone with this page’s link can watch.")}</p>}
       <BoardNotice />
     </>
   )).catch(() => undefined);
-}
-
-function Switches() {
-  const permission = useSignal(globalThis.Notification?.permission);
-  return (
-    <>
-      {permission.value === "default" && (
-        <button onClick={async () => (permission.value = await Notification.requestPermission())}>
-          {t("Notify me on my turn")}
-        </button>
-      )}
-    </>
-  );
 }
