@@ -1,4 +1,4 @@
-import { WebIO, type Document, type GLTF, type JSONDocument } from "@gltf-transform/core";
+import { Logger, WebIO, type Document, type GLTF, type JSONDocument } from "@gltf-transform/core";
 import { t } from "../../../ui/language";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { ContentError } from "./contentError";
@@ -43,7 +43,7 @@ export async function importModel(files: readonly File[], { BYTES }: Pick<Limits
     const isSparse = json.accessors?.some(({ sparse }) => sparse !== undefined) === true;
     if (!hasUri && !isSparse && jsonBytes <= MAX_JSON_BYTES && original.length <= BYTES)
       return { bytes: original, notice };
-    const io = new WebIO();
+    const io = new WebIO().setLogger(new Logger(Logger.Verbosity.SILENT));
     const document = await io.readJSON({ json, resources: { ...resources, ...(await companionsOf(json, files)) } });
     simplify(document);
     const bytes = await io.writeBinary(document);
@@ -119,13 +119,15 @@ function noticeOf({ animations = [], skins = [], meshes = [], materials = [], ex
       each.emissiveTexture ??
       each.pbrMetallicRoughness?.metallicRoughnessTexture,
   );
+  // Some exporters declare a texture transform for every model, even if it changes nothing.
+  const hasTransform = /"(offset|scale|rotation)":/.test(JSON.stringify(materials));
   const features = [
     (animations.length + skins.length > 0 || primitives.some(({ targets }) => targets?.length)) && t("animations"),
     primitives.some(({ mode = 4 }) => mode !== 4) && t("points, lines and triangle strips"),
     hasMaps && t("texture maps other than the base color"),
     materials.some((each) => each.pbrMetallicRoughness?.baseColorTexture?.texCoord) && t("additional UV maps"),
     // The world implements no extension, so this also covers those that are defined in the future.
-    ...extensionsUsed.slice(0, 8),
+    ...extensionsUsed.filter((name) => hasTransform || name !== "KHR_texture_transform").slice(0, 8),
   ].filter((feature) => feature !== false);
   if (features.length === 0) return undefined;
   return t("The world does not draw these features of your model: {features}.", { features: features.join(", ") });
