@@ -31,7 +31,11 @@ const CHUNKS = [
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
   { name: "inbox", test: INBOX_SOURCES, includeDependenciesRecursively: false },
-  { name: "directory", test: /features.(directory.(AppsPage|coreEntries)|\w+.directory)\.tsx?$/, includeDependenciesRecursively: false },
+  {
+    name: "directory",
+    test: /features.(directory.(AppsPage|coreEntries)|\w+.directory)\.tsx?$/,
+    includeDependenciesRecursively: false,
+  },
   { name: "three", test: /node_modules.three./ },
 ];
 

@@ -70,7 +70,10 @@ export type FromLobby =
   | { readonly type: "join"; readonly session: number }
   | { readonly type: "begun" }
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
-  | { readonly type: "rejected"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" | "WAGERS_DISABLED" };
+  | {
+      readonly type: "rejected";
+      readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" | "WAGERS_DISABLED";
+    };
 
 /**
  * An entry in the response to `GET /lobby?game&room`. It describes the players who are waiting for a table with these

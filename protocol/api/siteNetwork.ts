@@ -38,7 +38,9 @@ export interface WagerRules {
 }
 
 /** The URLs that an operator has configured for the web app's footer. `contact` may be a `mailto:` URL. */
-export type SiteLinks = Readonly<Partial<Record<"terms" | "contact" | "developerGuide" | "source", string | undefined>>>;
+export type SiteLinks = Readonly<
+  Partial<Record<"terms" | "contact" | "developerGuide" | "source", string | undefined>>
+>;
 
 /** The configuration of a running site and its rollup, as returned by `GET /network`. */
 export interface ReadyNetwork {
@@ -96,7 +98,8 @@ export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
 export type Network = StartingNetwork | ReadyNetwork;
 
 /** Returns the largest wager that a site offers, in wei. It is 0 if the operator has turned wagers off. */
-export const maxWager = (network: Network): bigint => (allowsWager(network, network.stake) ? BigInt(network.stake) : 0n);
+export const maxWager = (network: Network): bigint =>
+  allowsWager(network, network.stake) ? BigInt(network.stake) : 0n;
 
 /** Returns false if `stake`, in wei, is above 0 and the site's operator has turned wagers off. */
 export const allowsWager = (network: Network, stake: bigint | string): boolean =>

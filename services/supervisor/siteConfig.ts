@@ -138,7 +138,16 @@ export type SiteGames = Readonly<Record<GameName, number>>;
  */
 export interface SiteConfig extends Pick<
   SiteFile,
-  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "wagers" | "links" | "logLevel"
+  | "name"
+  | "origin"
+  | "filesOrigin"
+  | "games"
+  | "shopkeeper"
+  | "tournaments"
+  | "tokens"
+  | "wagers"
+  | "links"
+  | "logLevel"
 > {
   readonly path: string;
   readonly directory: string;
@@ -346,7 +355,9 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
     const sequencer =
-      "batch" in given ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") } : undefined;
+      "batch" in given
+        ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") }
+        : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(

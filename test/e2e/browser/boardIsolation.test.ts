@@ -84,7 +84,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
     });
     beforeEach(async () => {
       await page.bringToFront();
-      await page.goto(`${site.origin}/play/7`);
+      await page.goto(`${site.origin}/play/7?bot`);
       await report("table");
       await report("bot");
     });

@@ -8,6 +8,8 @@ import { playground } from "./playground";
 import { invite } from "./table";
 
 const KB = 1_024;
+/** The gzipped script of the first page, which includes the inbox for a player who is signed in. */
+const FIRST_PAGE_KB = 45;
 /** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
 const PAGES = [
   ["/play/tic-tac-toe", "main .primary", 140],
@@ -41,6 +43,9 @@ describe("The budgets of a phone that is signed in", () => {
       await page.evaluate(`localStorage.language = "${language}"`);
       await page.goto("/", { waitUntil: "networkidle" });
       const [first, faults] = [await scriptsOf(page), [] as string[]];
+      const firstKB = [...first.values()].reduce((sum, size) => sum + size, 0);
+      if (language === "en") console.log(`      /: ${firstKB.toFixed(1)} kB`);
+      if (firstKB > FIRST_PAGE_KB) faults.push(`/: ${firstKB} kB`);
       for (const [path, action, max] of PAGES) {
         await page.goto(path, { waitUntil: "networkidle" });
         const { y = 0, height = 0 } = (await page.locator(action).first().boundingBox()) ?? {};

@@ -87,8 +87,8 @@ describe("A guest and the owner of a wallet", () => {
     await link(ada, "Send message").click();
     await ada.getByLabel("Your message").fill(MARKUP);
     await button(ada, "Send").click();
-    await link(bob, /^\d+ new messages?$/).click();
-    await bob.getByRole("region", { name: "Your friends" }).getByRole("link").click();
+    await link(bob, /^Inbox ?1$/).click();
+    await link(bob, /^\d+ new messages?/).click();
     await see(bob, MARKUP);
     await button(ada, "Invite to a game").click();
     await button(ada.getByRole("dialog"), /^Tic.tac.toe \(2 players\)$/i).click();

@@ -66,7 +66,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     await page.getByRole("link", { name: "Explorer" }).click();
     await page.getByRole("heading", { name: "Something went wrong" }).waitFor();
     await page.getByRole("link", { name: "Play", exact: true }).click();
-    await page.getByRole("heading", { name: "Play for fun, or for coins" }).waitFor();
+    await page.getByRole("heading", { name: "Quick duels" }).waitFor();
   });
 
   it("cannot run a page, a script or a service worker", async () => {

@@ -3,7 +3,7 @@ import type { Browser } from "playwright-core";
 import { audit } from "./audit";
 import { DEVICES, newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
-import { boardOf } from "./table";
+import { boardOf, turn } from "./table";
 
 const KB = 1_024;
 
@@ -23,18 +23,21 @@ describe("The pages", () => {
       const person = await newPerson(browser, origin, device);
       for (const path of [
         "/",
-        "/play/tic-tac-toe",
-        "/play/rock-paper-scissors",
-        "/play/liars-dice",
         "/play/heist",
+        "/play/tic-tac-toe?bot",
+        "/play/rock-paper-scissors?bot",
+        "/play/liars-dice?bot",
+        "/play/heist?bot",
         "/market",
+        "/apps",
+        "/help",
         "/wallet",
         "/components",
       ]) {
         await person.page.goto(path);
         await person.page.getByRole("heading", { level: 1 }).waitFor();
-        if (path.startsWith("/play")) await boardOf(person.page).getByRole("button").first().waitFor();
-        await audit(person.page, `${path.split("/").at(-1)}-${device}`);
+        if (path.endsWith("?bot")) await boardOf(person.page).getByRole("button").first().waitFor();
+        await audit(person.page, `${path.split("/").at(-1)?.replace("?", "-")}-${device}`);
       }
       await person.leave();
     });
@@ -52,7 +55,8 @@ describe("The pages", () => {
     await person.page.goto("/", { waitUntil: "networkidle" });
     const [script, all] = [weight(/\.js$/), weight(/./)];
     await person.page.getByRole("link", { name: /Tic-tac-toe/ }).click();
-    await person.page.getByText("Practice: your move").waitFor();
+    await person.page.getByRole("link", { name: "Play a bot" }).click();
+    await boardOf(person.page).getByRole("button").first().waitFor();
     await person.page.waitForLoadState("networkidle");
     const board = weight(/./);
     console.log(
@@ -69,7 +73,7 @@ describe("The pages", () => {
     const response = await person.page.goto("/nowhere");
     expect(response?.status()).to.equal(404);
     await person.page.getByRole("link", { name: "Choose a game" }).click();
-    await person.page.getByRole("heading", { name: "Play for fun" }).waitFor();
+    await person.page.getByRole("heading", { name: "Quick duels" }).waitFor();
     await person.leave();
   });
 
@@ -84,8 +88,8 @@ describe("The pages", () => {
   it("are played by keyboard alone [WEBAPP-7]", async () => {
     const person = await newPerson(browser, origin);
     const { page } = person;
-    await page.goto("/play/tic-tac-toe");
-    await page.getByText("Practice: your move").waitFor();
+    await page.goto("/play/tic-tac-toe?bot");
+    await turn(page);
     const cell = boardOf(page).getByRole("button", { name: "Row 1, column 1: empty" });
     for (
       let presses = 0;

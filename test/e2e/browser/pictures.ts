@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { SLOW, act, button, delegate, fillBridge, open, position, see, useWallet } from "./holder";
+import { SLOW, act, button, delegate, fillBridge, link, open, position, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
 import { boardOf, meet } from "./table";
@@ -22,7 +22,7 @@ const WITH_GPU = `{
 /** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
-  const [browser, { webApp, seed, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
+  const [browser, { webApp, seed, stockShop, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
     newPerson(browser, webApp.url, device, "prf", colorScheme);
   const desktop = await person("desktop", "light");
@@ -32,10 +32,19 @@ async function main(): Promise<void> {
     await page.screenshot({ path: join(FOLDER, `${name}.png`) });
   };
 
-  await desktop.page.goto("/");
-  await see(desktop.page, "Heist");
-  await take(desktop, "home-desktop-light");
+  await stockShop();
   const [first, second] = await meet(evening.page, morning.page, "liars-dice");
+  const visitor = await person("phone", "light");
+  for (const { page } of [desktop, visitor]) {
+    await page.goto("/");
+    for (const text of ["2 playing", "Quest:"]) await whileWatching(page, see(page, text));
+  }
+  await take(desktop, "home-desktop-light");
+  await take(visitor, "home-phone-light");
+  await visitor.page.emulateMedia({ colorScheme: "dark" });
+  await link(visitor.page, "Play Heist now").click();
+  await boardOf(visitor.page).getByRole("button", { name: "Send 4" }).waitFor();
+  await take(visitor, "heist-phone-dark");
   await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
   await boardOf(second).getByRole("button", { name: "Liar!" }).click();
   await boardOf(morning.page).getByRole("button", { name: "Next round" }).waitFor();

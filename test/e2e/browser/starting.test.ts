@@ -23,10 +23,12 @@ describe("A network that is starting", () => {
     await page.goto("/play/tic-tac-toe");
     await page.getByText("Current step: the contracts.").waitFor();
     await page.locator('button:disabled:text("Play now")').waitFor();
+    await page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(page)
       .getByRole("button", { name: /: theirs$/ })
       .waitFor();
+    await page.getByRole("link", { name: "Back" }).click();
     front.done("the contracts");
     await page.getByText("Current step: relayers and game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));

@@ -4,7 +4,7 @@ import { pressAsPlayer } from "./person";
 /** Returns the board that a page shows. */
 export const boardOf = (page: Page): FrameLocator => page.frameLocator(".board iframe");
 
-/** Waits for the player's turn at a real table, not at the practice board. */
+/** Waits for the player's turn. */
 export const turn = (page: Page): Promise<void> =>
   page
     .locator(".table")

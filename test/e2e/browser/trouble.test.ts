@@ -112,13 +112,11 @@ describe("A player in trouble", () => {
     await button(first, "Show recovery phrase").click();
     await first.locator(".word-list").waitFor();
     await device.goto("/play/tic-tac-toe");
-    await boardOf(device).getByRole("button").first().waitFor();
     await button(device, "Sign in").click();
     await button(device, "Use my recovery phrase").click();
     await device
       .getByLabel("Your recovery phrase")
       .fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
-    await device.locator("iframe").first().waitFor({ state: "detached" });
     await button(device, "Restore account").click();
     await device.getByRole("link", { name: "Return to game" }).click();
     await button(device, "Continue on this device").click();
@@ -150,6 +148,7 @@ describe("A player in trouble", () => {
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");
+    await ada.page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(ada.page)
       .getByRole("button", { name: /: theirs$/ })
@@ -157,7 +156,8 @@ describe("A player in trouble", () => {
     // The tap lands on the greeting, which is over the whole board.
     const tapped = ada.page.waitForFunction(() => {
       const { x = 0, y = 0 } = document.querySelector(".table-board")?.getBoundingClientRect() ?? {};
-      return y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
+      const isLive = location.pathname.startsWith("/table/") && !document.body.innerText.includes("Practice");
+      return isLive && y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
     });
     await pressAsPlayer(bob.page, "Play now", false);
     expect(await (await tapped).jsonValue()).to.equal("greeting");

@@ -14,6 +14,7 @@ import {
   type Menu,
   type WebApp,
 } from "../../../web/src/chain/webApps";
+import { CORE_ENTRIES } from "../../../web/src/features/directory/coreEntries";
 import { SOURCES } from "../../support/web/texts";
 
 const MENUS: readonly Menu[] = ["earn", "explorer", "governance", "market", "wallet"];
@@ -51,7 +52,7 @@ describe("The web app's optional applications", () => {
   it("add nothing to a network that has none of them", () => {
     const home = homeWith([]);
     expect(appsOn(home)).to.deep.equal([]);
-    expect(linksWith([])).to.deep.equal(["/", "/market", "/earn", "/wallet", "/explorer"]);
+    expect(linksWith([])).to.deep.equal(["/", "/market", "/earn", "/wallet"]);
     expect([nameServiceOn(home), remoteItemsOn(home)]).to.deep.equal([undefined, undefined]);
   });
 
@@ -60,6 +61,19 @@ describe("The web app's optional applications", () => {
       const expected = linksWith(APPS).filter((path) => !pathsOf(app).includes(path));
       expect(linksWith(APPS.filter((other) => other !== app)), app.contract).to.have.members(expected);
     }
+  });
+
+  it("make five main tabs together", () => {
+    expect(mainTabs(APPS).map(({ href }) => href)).to.deep.equal(["/", "/world", "/market", "/earn", "/wallet"]);
+  });
+
+  it("are each listed under All apps, with links to their own pages", async () => {
+    for (const app of APPS.filter(({ pages }) => pages)) {
+      const listed = ((await app.directory?.()) ?? []).map(({ href }) => href);
+      expect(listed, app.contract).to.have.length.above(0);
+      expect(pathsOf(app)).to.include.members(listed);
+    }
+    expect(ROUTES.map(({ pattern }) => pattern)).to.include.members(CORE_ENTRIES.slice(1).map(({ href }) => href));
   });
 
   it("are reachable by a link when they are deployed alone", () => {
@@ -86,6 +100,7 @@ describe("The web app's optional applications", () => {
     ];
     const tabs = ["/own/1", "/side", "/", "/table/1", "/wallet/send"].map((path) => currentTab(apps, path));
     expect(tabs).to.deep.equal(["/earn", "/tab", "/", "/", "/wallet"]);
+    expect(currentTab(APPS, "/market/land")).to.equal("/market");
   });
 
   it("have no path that a core file links to", () => {

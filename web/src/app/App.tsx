@@ -85,8 +85,8 @@ function Shell() {
         {t("Skip to content")}
       </a>
       <header>
-        <a class="brand" href="/" translate={false}>
-          <img src="/icon.svg" alt="" width="28" height="28" /> <span>COS GameNet</span>
+        <a class="brand" href="/">
+          <img src="/icon.svg" alt="" width="28" height="28" /> <span translate={false}>COS GameNet</span>
         </a>
         <MainTabs />
         <AccountBar />

@@ -8,7 +8,16 @@ import type { Sequencer } from "../sequencer";
 import type { Page } from "../execution/ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
-import { PAGE, activityQuery, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
+import {
+  PAGE,
+  activityQuery,
+  addressParams,
+  indexParams,
+  marketsQuery,
+  nonceQuery,
+  offersQuery,
+  page,
+} from "./requestMessages";
 import { requireScope, senderOf } from "./seatLane";
 
 /** Returns the pending state; throws BUSY while the sequencer recovers it. */

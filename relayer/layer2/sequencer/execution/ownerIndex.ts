@@ -2,7 +2,13 @@ import { same } from "../../../../protocol/layer2/transition/authority";
 import { itemOf } from "../../../../protocol/game/assetId";
 import { bytesToHex } from "../../../../protocol/hex";
 import { tableName } from "../../../../protocol/layer2/tableName";
-import { NO_ADDRESS, RUNNING, type Leaf, type LeafOf, type SessionKey } from "../../../../protocol/layer2/ledger/leaves";
+import {
+  NO_ADDRESS,
+  RUNNING,
+  type Leaf,
+  type LeafOf,
+  type SessionKey,
+} from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "./draft";
 import { RunningTables } from "./runningTables";
 
@@ -87,7 +93,8 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
       same(address, before.keys[slot]?.address ?? NO_ADDRESS);
     return same(before.owner, after.owner) && after.keys.every(isSameKey);
   }
-  if (before.kind === "Session" && after.kind === "Session") return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
+  if (before.kind === "Session" && after.kind === "Session")
+    return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
   if (before.kind === "Item" && after.kind === "Item") {
     return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
   }

@@ -67,6 +67,10 @@ describe("A holder who governs", () => {
     await (await governor!.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
     await region(page, "Your vote").getByText("The validator voted “Against”").waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
+    await page.getByRole("link", { name: /^Inbox/ }).click();
+    await page.getByRole("link", { name: "1 proposal needs your vote" }).waitFor();
+    await page.goBack();
+    await button(page, "For").waitFor();
     await audit(page, "govern-ballot");
     await act(button(page, "For"));
     await see(page, "You voted “For”.");

@@ -16,9 +16,15 @@ export function HelpPage() {
       <Title text={t("Help")} />
       <Topic id="how" title={t("How it works")}>
         <p>
-          {t("Each game’s rules are a smart contract, and every move is published on the blockchain. Nobody, including this site, can change a roll of the dice or see your hidden move.")}
+          {t(
+            "Each game’s rules are a smart contract, and every move is published on the blockchain. Hidden moves, such as your dice, stay sealed in your browser until you reveal them.",
+          )}
         </p>
-        <p>{t("Moves cost no gas, and there is nothing to install. After a game, select Verify to check it in your own browser.")}</p>
+        <p>
+          {t(
+            "Moves cost no gas, and there is nothing to install. After a game, select Verify to check it in your own browser.",
+          )}
+        </p>
       </Topic>
       <Topic id="questions" title={t("Common questions")}>
         {questions().map(([question, answer]) => (
@@ -27,17 +33,29 @@ export function HelpPage() {
             <p>{answer}</p>
           </details>
         ))}
-        <Links of={[["/explorer/roles", t("Risks")], [links.terms, t("Terms")], [links.contact, t("Contact")]]} />
+        <Links
+          of={[
+            ["/explorer/roles", t("Risks")],
+            [links.terms, t("Terms")],
+            [links.contact, t("Contact")],
+          ]}
+        />
       </Topic>
       <Topic id="build" title={t("Build a game")}>
         <p>
-          {t("Anyone can publish a game. You write the rules in Solidity and the board as a web page, and the site provides accounts, matchmaking and payouts. The tutorial is in the source code:")}{" "}
+          {t(
+            "Anyone can publish a game. You write the rules in Solidity and the board as a web page, and the site provides accounts, matchmaking and payouts. The tutorial is in the source code:",
+          )}{" "}
           <code>docs/tutorials/first-game.md</code>
         </p>
         <Links of={[[links.developerGuide, t("Developer guide")]]} />
       </Topic>
       <Topic id="source" title={t("Source code")}>
-        <p>{t("This site runs COS GameNet, which is open source under the MIT license. To compare the site with your own build, run:")}</p>
+        <p>
+          {t(
+            "This site runs COS GameNet, which is open source under the MIT license. To compare the site with your own build, run:",
+          )}
+        </p>
         <p>
           <code>{`npm run compare:web -- ${location.origin}`}</code>
         </p>
@@ -53,11 +71,15 @@ export function HelpPage() {
 function questions(): readonly (readonly [question: string, answer: string])[] {
   const { wagers, challengeSeconds = 0 } = readyNetwork() ?? {};
   const age = wagers?.minimumAge && t("You must be at least {age} years old to wager.", { age: wagers.minimumAge });
-  const wagering = t("Every game has a free table. At other tables, each player wagers the same amount, and you can lose it. You always confirm a wager first.");
+  const wagering = t(
+    "Every game has a free table. At other tables, each player wagers the same amount, and you can lose it. You always confirm a wager first.",
+  );
   return [
     [
       t("Do I need an account?"),
-      t("Not for practice against a bot. To play other people, create an account with a passkey, or connect a wallet. This site never gets your key."),
+      t(
+        "Not for practice against a bot. To play other people, create an account with a passkey, or connect a wallet. This site never gets your key.",
+      ),
     ],
     [
       t("Does it cost anything?"),
@@ -65,15 +87,22 @@ function questions(): readonly (readonly [question: string, answer: string])[] {
     ],
     [
       t("Am I playing a person or a bot?"),
-      t("This site’s bots are always labeled, and play only at free tables. Games against them do not count toward ratings, tournaments or quests."),
+      t(
+        "This site’s bots are always labeled, and play only at free tables. Games against them do not count toward ratings, tournaments or quests.",
+      ),
     ],
     [
       t("How do I get my money out?"),
-      t("Open Wallet and select Withdraw. Small amounts usually arrive within a minute. Larger amounts take {duration}.", { duration: durationText(challengeSeconds) }),
+      t(
+        "Open Wallet and select Withdraw. Small amounts usually arrive within a minute. Larger amounts take {duration}.",
+        { duration: durationText(challengeSeconds) },
+      ),
     ],
     [
       t("What if I lose my device?"),
-      t("Sign in on another device with your synced passkey or your recovery phrase. Write the phrase down now, from the Account page, because nobody can restore your account without one of them."),
+      t(
+        "Sign in on another device with your synced passkey or your recovery phrase. Write the phrase down now, from the Account page, because nobody can restore your account without one of them.",
+      ),
     ],
   ];
 }
@@ -94,6 +123,13 @@ const Topic = ({ id, title, children }: TopicProps) => (
 /** A row of links, without those whose URL the operator has not configured. */
 const Links = ({ of }: { readonly of: readonly (readonly [href: string | undefined, name: string])[] }) => (
   <p class="row">
-    {of.map(([href, name]) => href && <a key={name} href={href}>{name}</a>)}
+    {of.map(
+      ([href, name]) =>
+        href && (
+          <a key={name} href={href}>
+            {name}
+          </a>
+        ),
+    )}
   </p>
 );

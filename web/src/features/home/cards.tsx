@@ -1,19 +1,18 @@
 import type { Activity } from "../../../../protocol/api/activity";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { GameQuests, Score } from "../../../../protocol/api/indexerApi";
-import type { QuestProgress, Tournament } from "../../../../protocol/api/siteNetwork";
-import { ask, chainSeconds } from "../../../../sdk/site/server";
+import type { Score } from "../../../../protocol/api/indexerApi";
+import type { Tournament } from "../../../../protocol/api/siteNetwork";
+import { chainSeconds } from "../../../../sdk/site/server";
 import { accountText } from "../../account/knownNames";
 import { remembered } from "../../account/remembered";
 import { localize } from "../../chain/games";
-import { requireNetwork, server } from "../../chain/networkState";
-import { useApi, useCachedQuery } from "../../chain/queries";
+import { requireNetwork } from "../../chain/networkState";
+import { useApi } from "../../chain/queries";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Card } from "../../ui/parts";
 import { durationText } from "../../ui/text";
-import { catalogueOf } from "../market/catalogue";
-import { isOpen, questsPath } from "../play/quests";
+import { useQuests } from "../play/useQuests";
 import { scoresPath, tournamentOf } from "../play/tournament";
 
 interface GameProps {
@@ -42,21 +41,12 @@ function Upcoming({ game, isRunning, ...tournament }: GameProps & Tournament & {
   );
 }
 
-/** Shows a game's newest quest that the player can still complete, with their progress. */
+/** Shows a game's newest quest that the player has not completed, with their progress. */
 export function QuestCard({ game }: GameProps) {
-  const owner = remembered.value?.address.toLowerCase();
-  const { quests, claimed } = useApi<GameQuests>(questsPath(game.id, owner), () => undefined).value ?? {};
-  const quest = quests?.find((each) => isOpen(each) && !claimed?.includes(each.id));
-  const read = async () => (owner && quest ? ask<QuestProgress[]>(server, `/sponsor/quests/${owner}`) : []);
-  const progress = useCachedQuery(`quest ${quest?.id} ${owner}`, () => read().catch(() => []), { topics: [owner] });
-  const reward = catalogueOf(game).find(({ id }) => `${id}` === quest?.item);
-  if (quest === undefined || reward === undefined) return null;
-  const own = progress.value?.find((each) => each.quest === quest.id);
-  const [played, won] = [Math.min(own?.played ?? 0, quest.played), Math.min(own?.won ?? 0, quest.won)];
-  const steps = [
-    quest.played > 0 && `${t("Games")} ${played}/${quest.played}`,
-    quest.won > 0 && `${t("Wins")} ${won}/${quest.won}`,
-  ];
+  const { quests } = useQuests(game, remembered.value?.address.toLowerCase());
+  const open = quests.find(({ isClaimed, isDone }) => !isClaimed && !isDone);
+  if (open === undefined) return null;
+  const { reward, counts, fraction } = open;
   const title = t("Quest: earn {name}", { name: reward.name });
   return (
     <Card
@@ -65,8 +55,8 @@ export function QuestCard({ game }: GameProps) {
       title={title}
       detail={
         <>
-          {[reward.game, ...steps].filter(Boolean).join(" · ")}
-          <progress max={quest.played + quest.won} value={played + won} aria-label={title} />
+          {`${reward.game} · ${counts}`}
+          <progress value={fraction} aria-label={title} />
         </>
       }
     />

@@ -21,7 +21,7 @@ export const InboxPage = () => <AccountFrame title={t("Inbox")} Content={Inbox} 
 function useClaims({ user }: AccountProps) {
   const { site, address } = user;
   const readStakes = async () => (await readPledges(site, address)).positions;
-  const stakes = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readStakes, { topics: [address] }) };
+  const stakes = { name: site.home.name, ...useCachedQuery(`claimable ${address}`, readStakes, { topics: [address] }) };
   const queries = [...useWaiting(user), stakes];
   return { queries, rows: queries.flatMap(({ value }) => value?.rows.filter(({ action }) => action) ?? []) };
 }

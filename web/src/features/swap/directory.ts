@@ -4,5 +4,10 @@ import { t } from "../../ui/language";
 
 export const DIRECTORY: readonly DirectoryEntry[] = [
   {
-    group: "money", href: "/swap", name: t("Swap"), line: t("Trade one token for another."), icon: ICONS.swap },
+    group: "money",
+    href: "/swap",
+    name: t("Swap"),
+    line: t("Trade one token for another."),
+    icon: ICONS.swap,
+  },
 ];

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { Position } from "../../../../../sdk/board/host";
@@ -34,7 +34,8 @@ export function Practice({ game, back, level }: PracticeProps) {
   const isSample = game.path !== `${game.id}`;
   const first = isSample ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
   const round = useSignal({ count: 0, level: first });
-  const again = (next: BotLevel | undefined): void => void (round.value = { count: round.value.count + 1, level: next });
+  const again = (next: BotLevel | undefined): void =>
+    void (round.value = { count: round.value.count + 1, level: next });
   return <Round key={round.value.count} {...{ game, back, again }} level={round.value.level} />;
 }
 
@@ -81,7 +82,7 @@ function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, lev
 }
 
 function Round({ game, back, level, again }: RoundProps) {
-  const seats = useMemo(() => Math.min(...game.manifest.tables.map((each) => each.seats)), []);
+  const seats = Math.min(...game.manifest.tables.map((each) => each.seats));
   const { table, positions = [], turn = 0n, hasFailed } = useLocalGame(game, seats, level);
   if (hasFailed) return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
   const shares = positions[0]?.shares;
@@ -96,6 +97,7 @@ function Round({ game, back, level, again }: RoundProps) {
   return (
     <Stage
       {...{ game, back, badge: t("Practice"), players: [{ name: t("You") }, ...bots], seat: 0, record: table }}
+      due={shares ? [] : [isTheirs ? Number(turn) : 0]}
       position={positions[0]}
       play={async (move) => table?.play(0, move)}
       status={isTheirs ? t("The bot is thinking") : t("Your move")}

@@ -47,25 +47,14 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
     };
   return (
     <>
-      {room ? (
+      {room && (
         <h2>
           {t("You are invited: {stake}, {seats} players", {
             stake: settings && stakeText(settings),
             seats: seats.value,
           })}
         </h2>
-      ) : (
-        <>
-          <Pills
-            label={t("Wager")}
-            value={chosen}
-            selected={settings && keyOf(settings)}
-            of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
-          />
-          {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
-        </>
       )}
-      {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
       <div class="actions">
         <button class="primary" disabled={!isReady} onClick={seek(room)}>
           {isBusy ? t("One moment…") : room ? t("Join game") : t("Play now")}
@@ -76,6 +65,16 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           </button>
         )}
       </div>
+      {!room && (
+        <Pills
+          label={t("Wager")}
+          value={chosen}
+          selected={settings && keyOf(settings)}
+          of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
+        />
+      )}
+      {!room && sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
+      {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
       {!room && settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
         <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
           {t("Join tournament")}
@@ -122,7 +121,11 @@ function Equip({ game, value }: { readonly game: HostedGame; readonly value: Sig
     .filter(([id]) => held?.some((each) => `${each.id}` === id));
   return (
     <div class="equip">
-      <Pills label={t("Item")} value={value} of={[["0", t("None")], ...owned]} />
+      {owned.length === 0 ? (
+        <small>{t("Items change how you play.")}</small>
+      ) : (
+        <Pills label={t("Item")} value={value} of={[["0", t("None")], ...owned]} />
+      )}
       <a href={`/market/${game.path}`}>{t("Shop")}</a>
     </div>
   );

@@ -27,7 +27,9 @@ export function GamePage({ id }: { readonly id: string }) {
   if (query.failure === "SAMPLES_ONLY") return <NoSuchPage title={formatError(new ServerError(query.failure))} />;
   if (game === undefined) return <Pending of={query} />;
   const pathWith = (...parameters: readonly string[]): string =>
-    [`/play/${id}`, [`${new URLSearchParams(others)}`, ...parameters].filter(Boolean).join("&")].filter(Boolean).join("?");
+    [`/play/${id}`, [`${new URLSearchParams(others)}`, ...parameters].filter(Boolean).join("&")]
+      .filter(Boolean)
+      .join("?");
   const practicePath = game.manifest.practice ? pathWith("bot") : undefined;
   return (
     <>

@@ -61,7 +61,13 @@ export const WearablesPage = () => (
 /** Lists the account's creations and those for sale. If `kind` is given, it shows only creations of that kind. */
 function Lists({ site, kind }: { readonly site: Site; readonly kind?: keyof typeof KINDS }) {
   const isShown = ({ creation }: ListedCreation): boolean => creation.kind === (kind ?? creation.kind);
-  const [{ query: { before }, path }, own] = [useLocation(), useOwnCreations().filter(isShown)];
+  const [
+    {
+      query: { before },
+      path,
+    },
+    own,
+  ] = [useLocation(), useOwnCreations().filter(isShown)];
   const read = async () => {
     const { rows, next } = await askLists<Page<IndexedCreation>>(
       site,

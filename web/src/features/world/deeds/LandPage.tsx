@@ -37,7 +37,10 @@ export const LandPage = () => (
 
 async function readLand(site: Site, before: string | undefined) {
   const [page, grid, price] = await Promise.all([
-    askLists<Page<IndexedParcel>>(site, `/api/land?${new URLSearchParams({ limit: `${PAGE}`, ...(before && { before }) })}`),
+    askLists<Page<IndexedParcel>>(
+      site,
+      `/api/land?${new URLSearchParams({ limit: `${PAGE}`, ...(before && { before }) })}`,
+    ),
     readGrid([site.server.origin], PLAZA, GRID_RADIUS),
     site.constant(worldOf(site), "LAND_PRICE"),
   ]);
@@ -51,7 +54,10 @@ async function readLand(site: Site, before: string | undefined) {
 }
 
 function Parcels({ site }: { readonly site: Site }) {
-  const { path, query: { before } } = useLocation();
+  const {
+    path,
+    query: { before },
+  } = useLocation();
   const topics = [site.contracts.World, site.contracts.Marketplace];
   const query = useCachedQuery(`land market ${before}`, () => readLand(site, before), { topics });
   if (query.value === undefined) return <Pending of={query} />;
@@ -114,7 +120,15 @@ function Tile({ cell, grid, children }: TileProps) {
       <div class="item-tile">
         <svg class="parcel-map" viewBox={`${cell.x - 3} ${cell.y - 2} 7 5`} aria-hidden="true">
           {around(cell, 3).map((each) => (
-            <rect key={keyOf(each)} x={each.x + 0.07} y={each.y + 0.07} width=".86" height=".86" rx=".14" fill={colorOf(each)} />
+            <rect
+              key={keyOf(each)}
+              x={each.x + 0.07}
+              y={each.y + 0.07}
+              width=".86"
+              height=".86"
+              rx=".14"
+              fill={colorOf(each)}
+            />
           ))}
         </svg>
         <h3>{parcelName(cell)}</h3>

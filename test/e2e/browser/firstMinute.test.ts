@@ -1,0 +1,165 @@
+import { expect } from "chai";
+import type { Browser, Locator, Page } from "playwright-core";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import type { Playground } from "../../../devnet/site/playground";
+import { audit } from "./audit";
+import { act, button, confirm, link, region, see, useWallet } from "./holder";
+import { DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { boardOf, chooseTable, meet } from "./table";
+
+const LINES = ["012", "345", "678", "036", "147", "258", "048", "246"].map((line) => [...line].map(Number));
+/** The easy bot loses most games to `bestCell`, so this many games without a win mean that something is broken. */
+const MAX_GAMES = 20;
+
+/** Chooses the cell that wins, else the one that blocks, else the best free one. */
+function bestCell(labels: readonly string[]): number | undefined {
+  const is = (mark: string) => (cell: number) => labels[cell]?.endsWith(mark);
+  const completing = (mark: string) => LINES.filter((line) => line.filter(is(mark)).length === 2).flat();
+  return [...completing("yours"), ...completing("theirs"), 0, 8, 2, 6, 4, 1, 3, 5, 7].find(is("empty"));
+}
+
+/** Plays tic-tac-toe against the bot until the player has won a game. */
+async function beatTheBot(page: Page): Promise<void> {
+  const cells = boardOf(page).getByRole("button", { name: /^Row/ });
+  const [status, result] = [page.locator(".table-status [role=status]"), page.locator(".ending h2")];
+  for (let games = 0; games < MAX_GAMES; games++) {
+    for (let marks = 0; ; marks += 2) {
+      const isReady = async (): Promise<boolean> =>
+        (await boardOf(page)
+          .getByRole("button", { name: /: empty$/ })
+          .count()) ===
+        9 - marks;
+      while (!(await result.isVisible()) && !(await isReady())) await page.waitForTimeout(100);
+      if ((await status.count()) === 0 || (await status.textContent()) === "Game over") break;
+      const labels = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute("aria-label") ?? ""));
+      await cells.nth(bestCell(labels) ?? 0).click();
+    }
+    if ((await result.innerText()) === "You won!") return;
+    await page.locator(".ending[data-armed=true]").getByRole("button", { name: "Rematch" }).click();
+    await result.waitFor({ state: "detached" });
+  }
+  throw new Error(`The player won none of ${MAX_GAMES} games.`);
+}
+
+describe("A visitor's first minute", () => {
+  let browser: Browser;
+  let local: Playground;
+  let people: Person[] = [];
+
+  async function visitor(): Promise<Person> {
+    const person = await newPerson(browser, local.webApp.url, "phone");
+    people.push(person);
+    return person;
+  }
+
+  before(async () => ([browser, local] = await Promise.all([startBrowser(), playground()])));
+  afterEach(async () => {
+    const leaving = people.map((person) => person.leave());
+    people = [];
+    await Promise.all(leaving);
+  });
+  after(() => browser.close());
+
+  it("leads from the home page to a first move in two taps, with no prompt and no scrolling [WEBAPP-20]", async () => {
+    const { page, passkeys } = await visitor();
+    /** Taps the screen where an element is. Unlike `Locator.tap`, it never scrolls the element into view. */
+    const tap = async (target: Locator): Promise<void> => {
+      const { x = 0, y = Infinity, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+      expect(y + height).to.be.at.most(DEVICES.phone.viewport.height);
+      expect(await page.evaluate("scrollY")).to.equal(0);
+      await page.touchscreen.tap(x + width / 2, y + height / 2);
+    };
+    await page.goto("/");
+    await tap(link(page, "Play Heist now"));
+    const thief = boardOf(page).getByRole("button", { name: "Send 4", disabled: false });
+    await thief.click({ trial: true });
+    await see(page.locator(".seats"), "Easy bot");
+    await tap(thief);
+    await boardOf(page)
+      .getByText(/4 vs\. \d/)
+      .first()
+      .waitFor({ state: "attached" });
+    expect(await page.evaluate("document.documentElement.scrollHeight")).to.equal(DEVICES.phone.viewport.height);
+    expect([await page.locator("dialog, [data-account]").count(), await passkeys()]).to.deep.equal([0, []]);
+  });
+
+  it("asks for a name and a passkey in one sheet after the first win", async () => {
+    const [{ page, passkeys }] = await Promise.all([visitor(), local.seed("people")]);
+    await page.goto("/play/tic-tac-toe?bot");
+    await beatTheBot(page);
+    const sheet = page.getByRole("dialog", { name: "Create your player" });
+    await sheet.getByLabel("Player name").fill("not a name");
+    await button(sheet, "Save with a passkey").click();
+    await sheet.getByRole("alert").waitFor();
+    expect(await passkeys()).to.deep.equal([]);
+    const name = `winner${Date.now()}`;
+    await sheet.getByLabel("Player name").fill(name);
+    await audit(page, "sign-up");
+    await button(sheet, "Save with a passkey").click();
+    await see(page.locator(".ending"), `You play as ${name}@guest.`);
+    await sheet.waitFor({ state: "detached" });
+    expect(await passkeys()).to.have.lengthOf(1);
+    await audit(page, "first-win");
+    await link(page, "Play online").click();
+    await pressAsPlayer(page, "Play now", false);
+    await see(page, "Looking for an opponent…");
+  });
+
+  it("shows who is playing and a game to watch, and lists a player's game in the inbox", async () => {
+    const [{ page: ada }, { page: bob }, { page }] = [await visitor(), await visitor(), await visitor()];
+    const [first] = await meet(ada, bob, "rock-paper-scissors");
+    await page.goto("/");
+    await see(page.getByRole("link", { name: /^Rock/ }), /\d+ playing/);
+    await link(page, /^Heist tournament/).waitFor();
+    await audit(page, "home-live");
+    await link(page, /^Live: /).click();
+    await page.locator(".table .board iframe").waitFor();
+    await first.goto("/");
+    await link(first, /^Inbox ?1$/).click();
+    await first.getByRole("heading", { name: "Inbox" }).waitFor();
+    await see(first, /^Your move in Rock/);
+    await audit(first, "inbox");
+  });
+
+  it("finds land in the marketplace through All apps, and claims a parcel there", async () => {
+    const { page } = await visitor();
+    await useWallet(page);
+    await link(page.getByRole("banner"), "All apps").click();
+    await link(page, /^Land/).click();
+    const offered = region(page, "Available to claim").getByRole("listitem").last();
+    const parcel = await offered.getByRole("heading").innerText();
+    await audit(page, "market-land");
+    await act(button(offered, /^Claim for/));
+    await see(page, `${parcel} is yours`);
+    await link(page, "Wearables").click();
+    await region(page, "For sale").waitFor();
+    await audit(page, "market-wearables");
+  });
+
+  it("follows the operator's rules for wagers, and links to the operator's terms", async () => {
+    const { page } = await visitor();
+    const links = { terms: "https://example.com/terms", contact: "mailto:help@example.com" };
+    let wagers: ReadyNetwork["wagers"] = { enabled: true, minimumAge: 18 };
+    const network = (await (await fetch(`${local.webApp.url}/network`)).json()) as ReadyNetwork;
+    await page.route("**/network", (route) => route.fulfill({ json: { ...network, wagers, links } }));
+    await chooseTable(page, "tic-tac-toe");
+    expect(await link(page.locator("footer"), "Contact").getAttribute("href")).to.equal(links.contact);
+    await pressAsPlayer(page, "Play now", false);
+    const sheet = page.getByRole("dialog", { name: "Confirm your age" });
+    expect(await link(sheet, "Terms").getAttribute("href")).to.equal(links.terms);
+    await button(sheet, "Cancel").click();
+    await button(page, "Play now").click();
+    await button(sheet, "I am 18 or older").click();
+    await confirm(page);
+    await button(page, "Stop waiting").click();
+    // The second wager goes straight to its review.
+    await pressAsPlayer(page, "Play now");
+    await button(page, "Stop waiting").click();
+
+    wagers = { enabled: false };
+    await page.reload();
+    await page.getByRole("radio", { name: "Free" }).waitFor();
+    expect(await page.getByRole("radiogroup", { name: "Wager" }).getByRole("radio").count()).to.equal(1);
+  });
+});
