@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, gzipSync } from "node:zlib";
 import { build as bundle } from "esbuild";
+import type { Plugin } from "vite" with { "resolution-mode": "import" };
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
 import { GAME_FILE, packGame } from "../sdk/command/packGame";
@@ -46,6 +47,25 @@ const SOLVE_IN_WORKER = {
   resolveId: (source: string) => (source === "./solveChallenge" ? join(__dirname, "src/chain/solveInWorker.ts") : null),
 };
 
+/** The code behind the main tabs and the sign-in sheet, which most visitors open. */
+const PRELOADED = /src.(account|app|features.(play|market|earn|wallet|inbox|world.WorldPage))\b/;
+
+/**
+ * Chooses the lazy chunks whose imports are downloaded in parallel with them. The first page's script has to list those
+ * imports, which for all pages would be a tenth of its size. Other chunks find their imports as they load.
+ */
+function selectivePreloading() {
+  const preloaded = new Set<string>();
+  const plugin: Plugin = {
+    name: "selective-preloading",
+    generateBundle(_options, files) {
+      for (const file of Object.values(files))
+        if (file.type === "chunk" && file.moduleIds.some((id) => PRELOADED.test(id))) preloaded.add(file.fileName);
+    },
+  };
+  return { plugin, resolveDependencies: (file: string, imports: string[]) => (preloaded.has(file) ? imports : []) };
+}
+
 async function buildWebApp(): Promise<void> {
   // Vite is an ES module and this file is CommonJS, so it needs a dynamic import.
   const { build } = await import("vite");
@@ -56,8 +76,9 @@ async function buildWebApp(): Promise<void> {
     name: "collect",
     renderChunk: (_code: string, { moduleIds }: { moduleIds: string[] }) => void bundled.push(...moduleIds),
   };
+  const { plugin: preloading, resolveDependencies } = selectivePreloading();
   await build({
-    plugins: [collect, SOLVE_IN_WORKER],
+    plugins: [collect, SOLVE_IN_WORKER, preloading],
     worker: { plugins: () => [collect] },
     configFile: false,
     root: __dirname,
@@ -70,7 +91,7 @@ async function buildWebApp(): Promise<void> {
       target: "es2022",
       assetsInlineLimit: 0,
       // A browser without module preloading still loads every chunk, so the polyfill is not worth its size.
-      modulePreload: { polyfill: false },
+      modulePreload: { polyfill: false, resolveDependencies },
       reportCompressedSize: false,
       chunkSizeWarningLimit: 700,
       rolldownOptions: {

@@ -3,7 +3,7 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { Score } from "../../../../protocol/api/indexerApi";
 import type { Tournament } from "../../../../protocol/api/siteNetwork";
 import { chainSeconds } from "../../../../sdk/site/server";
-import { accountText } from "../../account/knownNames";
+import { nameOf } from "../../account/PlayerLink";
 import { remembered } from "../../account/remembered";
 import { localize } from "../../chain/games";
 import { requireNetwork } from "../../chain/networkState";
@@ -34,7 +34,7 @@ function Upcoming({ game, isRunning, ...tournament }: GameProps & Tournament & {
       href={`/play/${game.path}`}
       picture={<Icon name="trophy" />}
       title={t("{name} tournament", { name: localize(game.manifest).name })}
-      detail={leader ? `${time} · ${t("{name} leads", { name: accountText(leader.owner) })}` : time}
+      detail={leader ? `${time} · ${t("Leader: {name}", { name: nameOf(leader.owner) })}` : time}
     >
       {isRunning && t("Join")}
     </Card>
@@ -76,7 +76,7 @@ export function WatchCard({ games, activity }: { readonly games: readonly Hosted
       href={`/table/${name}`}
       picture={<Icon name="play" />}
       title={isRunning ? t("Live: {game}", { game }) : t("Latest game: {game}", { game })}
-      detail={owners.map(accountText).join(" · ")}
+      detail={owners.map(nameOf).join(" · ")}
     >
       {t("Watch")}
     </Card>
