@@ -21,7 +21,7 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
-const INBOX_SOURCES = /features.(inbox.(InboxWatch|sources)|\w+.inbox)\.tsx?$/;
+const INBOX_SOURCES = /features.(inbox.(InboxWatch|sources)|.+\binbox)\.tsx?$/;
 /**
  * Groups of modules that always load together, and therefore compress better as one chunk. Groups are filled in this
  * order, and by default each also includes its modules' imports.

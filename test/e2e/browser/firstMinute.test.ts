@@ -73,13 +73,12 @@ describe("A visitor's first minute", () => {
     await page.goto("/");
     await tap(link(page, "Play Heist now"));
     const thief = boardOf(page).getByRole("button", { name: "Send 4", disabled: false });
-    await thief.click({ trial: true });
+    await thief.waitFor();
     await see(page.locator(".seats"), "Easy bot");
     await tap(thief);
-    await boardOf(page)
-      .getByText(/4 vs\. \d/)
-      .first()
-      .waitFor({ state: "attached" });
+    // The bot has lost a thief only after both players have moved.
+    await boardOf(page).getByRole("button", { name: "4, sent" }).waitFor();
+    await boardOf(page).getByRole("img", { name: /thieves left: (\d, ){5}\d$/ }).waitFor();
     expect(await page.evaluate("document.documentElement.scrollHeight")).to.equal(DEVICES.phone.viewport.height);
     expect([await page.locator("dialog, [data-account]").count(), await passkeys()]).to.deep.equal([0, []]);
   });

@@ -50,7 +50,7 @@ function Inbox({ user }: AccountProps) {
         </Section>
       )}
       {Boolean(unsolicited.value?.length) && (
-        <Section title={t("Invitations that anyone can send")}>
+        <Section title={t("Other invitations")}>
           <Entries of={unsolicited.value ?? []} />
         </Section>
       )}

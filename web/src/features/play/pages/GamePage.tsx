@@ -15,26 +15,23 @@ const practice = async () => (await import("../board/Practice")).Practice;
  * Each is loaded only when it is needed, so that a first game does not wait for the code that signs transactions.
  */
 export function GamePage({ id }: { readonly id: string }) {
-  const [query, { bot, ...others }] = [useGame(id), useLocation().query];
+  const [query, { bot }] = [useGame(id), useLocation().query];
   const game = query.value;
   const isPractice = bot !== undefined && game?.manifest.practice !== false;
   // Download the code while the game is being fetched. `Lazy` reports a failure.
   useEffect(() => void (isPractice ? practice() : overview()).catch(() => undefined), []);
-  // The overview stays mounted during practice, so that a player can practise while waiting for an opponent.
+  // The overview stays mounted during practice, so that a player can practice while waiting for an opponent.
   const hasOverview = useRef(false);
   hasOverview.current ||= !isPractice;
   if (query.failure === "UNKNOWN") return <NoSuchPage />;
   if (query.failure === "SAMPLES_ONLY") return <NoSuchPage title={formatError(new ServerError(query.failure))} />;
   if (game === undefined) return <Pending of={query} />;
-  const pathWith = (...parameters: readonly string[]): string =>
-    [`/play/${id}`, [`${new URLSearchParams(others)}`, ...parameters].filter(Boolean).join("&")]
-      .filter(Boolean)
-      .join("?");
-  const practicePath = game.manifest.practice ? pathWith("bot") : undefined;
+  const back = `/play/${id}`;
+  const practicePath = game.manifest.practice ? `${back}?bot` : undefined;
   return (
     <>
       <div hidden={isPractice}>{hasOverview.current && <Lazy load={overview} props={{ game, practicePath }} />}</div>
-      {isPractice && <Lazy load={practice} props={{ game, back: pathWith(), level: bot }} />}
+      {isPractice && <Lazy load={practice} props={{ game, back, level: bot }} />}
     </>
   );
 }
