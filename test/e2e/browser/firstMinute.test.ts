@@ -124,6 +124,8 @@ describe("A visitor's first minute", () => {
   it("finds land in the marketplace through All apps, and claims a parcel there", async () => {
     const { page } = await visitor();
     await useWallet(page);
+    await page.goto("/inbox");
+    await see(page, /^Nothing is waiting for you/);
     await link(page.getByRole("banner"), "All apps").click();
     await link(page, /^Land/).click();
     const offered = region(page, "Available to claim").getByRole("listitem").last();

@@ -54,6 +54,14 @@ export async function open(page: Page, tab: "Earn" | "Wallet", below?: string): 
   if (below !== undefined) await link(page.getByRole("main"), below).click();
 }
 
+/** Waits for an entry in a person's inbox. It uses a second tab, so that `page` stays where it is. */
+export async function seeInInbox(page: Page, text: string | RegExp): Promise<void> {
+  const tab = await page.context().newPage();
+  await tab.goto("/inbox");
+  await see(tab.locator(".cards, .positions"), text);
+  await tab.close();
+}
+
 /** Returns the address that is signed in. */
 export const accountOf = async (page: Page): Promise<string> =>
   (await page.locator("[data-account]").getAttribute("data-account")) ?? "";

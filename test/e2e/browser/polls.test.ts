@@ -13,7 +13,7 @@ import { readPoll, type Poll } from "../../../web/src/features/polls/polls";
 import { RING_WORK } from "../../../web/src/features/polls/ringWork";
 import { takePart, vote, type Voter } from "../../../web/src/features/polls/voting";
 import { audit, picture } from "./audit";
-import { SLOW, accountOf, act, button, link, pay, region, useWallet } from "./holder";
+import { SLOW, accountOf, act, button, link, pay, region, seeInInbox, useWallet } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 
@@ -56,6 +56,7 @@ describe("Five people", () => {
       await creator.waitForURL(/polls\/0x/, SLOW);
       const poll = (await readPoll(site, creator.url().slice(-66))) as Poll;
       await link(guest, /^Poll by/).waitFor(SLOW);
+      await seeInInbox(guest, /^Poll by/);
       await audit(guest, "polls");
       await link(guest, /^Poll by/).click();
       await Promise.all([
@@ -64,6 +65,7 @@ describe("Five people", () => {
       ]);
 
       for (const page of [creator, guest]) await page.getByRole("radio", { name: "Bob" }).check(SLOW);
+      await seeInInbox(guest, "A poll is waiting for your vote");
       await audit(guest, "poll");
       await Promise.all([
         ...[creator, guest].map(async (page) => {

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Page } from "playwright-core";
 import { audit, expectAccessible, picture } from "./audit";
-import { SLOW, act, button, link, open, pay, region, see, useWallet } from "./holder";
+import { SLOW, act, button, link, open, pay, region, see, seeInInbox, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
@@ -26,6 +26,7 @@ describe("Savings", () => {
       await holder.getByLabel("Amount to deposit").fill("50");
       await act(button(holder, "Deposit"));
 
+      await seeInInbox(partner, "You were added to a savings account");
       await partner.goto(holder.url());
       await button(partner, "Accept savings account").click();
       await partner.locator("summary", { hasText: "Savings alerts" }).waitFor();
@@ -38,6 +39,7 @@ describe("Savings", () => {
       await act(button(holder, "Pay from savings"));
       const banner = partner.locator(".savings-banner");
       await banner.getByText(`Pay 50 BNB to ${thief.slice(0, 8)}`).waitFor(SLOW);
+      await link(partner, /^Savings of .* pending activity/).waitFor();
       await audit(partner, "savings-banner");
 
       // On a new device the index's word brings the warning, but no form that takes money.

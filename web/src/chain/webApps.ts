@@ -81,15 +81,23 @@ export interface InboxEntry {
   readonly href: string;
 }
 
+export interface DueEntries {
+  readonly entries: readonly InboxEntry[];
+  /** The seconds until the entries next change without an event. */
+  readonly nextSeconds?: number | undefined;
+  /** More topics to follow, such as a contract whose events concern only the accounts that use it. */
+  readonly topics?: readonly (string | undefined)[];
+}
+
 /** Finds inbox entries for an account, whose address is given in lower case. */
 export interface InboxSource {
   /** Returns the topics of the change stream after which the entries are read again. Sources are not polled. */
   topics(account: string, contracts: OptionalContracts): readonly (string | undefined)[];
   /**
-   * Reads the entries that the header counts, and the seconds until they next change without an event. It runs on every
-   * page, so it should load the code for reading contracts only once the indexer has reported a reason to.
+   * Reads the entries that the header counts. It runs on every page, so it should load the code for reading contracts
+   * only once the indexer has reported a reason to.
    */
-  due(account: string): Promise<{ readonly entries: readonly InboxEntry[]; readonly nextSeconds?: number | undefined }>;
+  due(account: string): Promise<DueEntries>;
   /**
    * Reads the entries that anyone can cause, such as invitations from strangers. They appear only on the inbox page and
    * are not counted. They must not contain text that their sender chose.

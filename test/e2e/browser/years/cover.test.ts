@@ -6,7 +6,7 @@ import { giveTestFunds } from "../../../../devnet/site/faucet";
 import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
 import { audit } from "../audit";
-import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
+import { SLOW, act, button, link, open, pay, region, seeInInbox, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
 import { passSeconds, playgroundForTimeTravel } from "../playground";
 
@@ -72,6 +72,7 @@ describe("Five friends with mutual cover", () => {
     const clubId = ada.url().split("/").at(-1) as string;
 
     await link(region(bob, "Club invitations"), `Club ${clubId}`).waitFor(SLOW);
+    await seeInInbox(bob, "You are invited to a club");
     await audit(bob, "cover-list");
     await link(region(bob, "Club invitations"), `Club ${clubId}`).click();
     await watch(bob, "After you give notice, they can take at most 20 COS more.");
@@ -100,6 +101,7 @@ describe("Five friends with mutual cover", () => {
       reloadFor(button(bob, "Submit vote")),
       ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
     ]);
+    await seeInInbox(bob, "A claim needs your vote");
     await bob.getByText("Evidence and votes").click();
     for (const [text, verdict] of Object.entries({
       "A bike: 400 COS": "does not match",

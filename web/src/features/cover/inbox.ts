@@ -1,6 +1,7 @@
 import type { NamedEvent } from "../../../../protocol/api/indexedEvents";
 import type { Page } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
+import { homeChain } from "../../chain/deployedApps";
 import { server } from "../../chain/networkState";
 import type { InboxSource } from "../../chain/webApps";
 
@@ -19,10 +20,11 @@ async function clubsOf(account: string, event: Membership): Promise<readonly big
 
 /** Reports the claims that the account can vote on, the clubs in which its cover is paused, and its invitations. */
 export const INBOX: InboxSource = {
-  topics: (_account, { Mutual }) => [Mutual],
+  topics: (account) => [account],
   async due(account) {
     const clubs = await clubsOf(account, "MemberJoined");
-    return { entries: clubs.length === 0 ? [] : await (await clubEntries()).dueInClubs(clubs, account) };
+    if (clubs.length === 0) return { entries: [] };
+    return { entries: await (await clubEntries()).dueInClubs(clubs, account), topics: [homeChain().optional?.Mutual] };
   },
   unsolicited: async (account) => (await clubEntries()).invitations(await clubsOf(account, "MemberInvited"), account),
 };

@@ -1,8 +1,9 @@
+import { useSignal } from "@preact/signals";
 import { chatNote } from "../../account/chatAccount";
 import { useDueEntries } from "../../account/dueEntries";
 import { homeChain } from "../../chain/deployedApps";
 import { SOON_MS, useCachedQuery } from "../../chain/queries";
-import type { InboxSource } from "../../chain/webApps";
+import type { DueEntries, InboxSource } from "../../chain/webApps";
 import { Lazy } from "../../ui/Lazy";
 import { useInboxSources } from "./sources";
 
@@ -29,10 +30,15 @@ export const InboxWatch = ({ account }: Pick<SourceProps, "account">) => (
 );
 
 function Watch({ name, source, account }: SourceProps) {
-  // A failed read is not retried at once, because every open page would then poll an indexer that is already failing.
-  const read = () => source.due(account).catch(() => undefined);
+  const moreTopics = useSignal<DueEntries["topics"]>([]);
+  const read = async () => {
+    // A failure is not retried at once, because every open page would then poll a server that is already failing.
+    const due = await source.due(account).catch(() => undefined);
+    if (due !== undefined) moreTopics.value = due.topics;
+    return due;
+  };
   const { value } = useCachedQuery(`inbox ${name} ${account}`, read, {
-    topics: source.topics(account, homeChain().optional ?? {}),
+    topics: [...source.topics(account, homeChain().optional ?? {}), ...(moreTopics.value ?? [])],
     everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MAX_SECONDS),
   });
   useDueEntries(name, value?.entries ?? []);

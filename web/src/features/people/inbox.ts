@@ -4,10 +4,11 @@ import { MAX_WATCHED, notesOf, saverOf, watchedBy } from "./savings/watched";
 
 /** Reports the savings accounts that have pending activity, and those that the account has been added to. */
 export const INBOX: InboxSource = {
-  topics: (account, { SavingsModule }) => [account, SavingsModule],
+  topics: (account) => [account],
   async due(account) {
     const safes = await watchedBy(account);
-    return { entries: safes.length === 0 ? [] : await (await import("./savings/Banner")).pendingIn(safes, account) };
+    if (safes.length === 0) return { entries: [] };
+    return { entries: await (await import("./savings/Banner")).pendingIn(safes, account), topics: safes };
   },
   async unsolicited(account) {
     const [{ invited }, notes] = [await saverOf(account), notesOf(account)];

@@ -1,6 +1,7 @@
 import type { Page } from "../../../../protocol/api/indexerApi";
 import type { ListedPoll, PollList } from "../../../../protocol/apps/polls/pollsApi";
 import { ask } from "../../../../sdk/site/server";
+import { homeChain } from "../../chain/deployedApps";
 import { server } from "../../chain/networkState";
 import type { InboxSource } from "../../chain/webApps";
 
@@ -16,10 +17,11 @@ async function listed(account: string, list: PollList): Promise<readonly ListedP
 
 /** Reports the polls that the account can join or vote in. */
 export const INBOX: InboxSource = {
-  topics: (account, { Polls }) => [account, Polls],
+  topics: (account) => [account],
   async due(account) {
     const polls = (await Promise.all([listed(account, "own"), listed(account, "known")])).flat();
-    return { entries: polls.length === 0 ? [] : await (await pollEntries()).duePolls(polls) };
+    if (polls.length === 0) return { entries: [] };
+    return { entries: await (await pollEntries()).duePolls(polls), topics: [homeChain().optional?.Polls] };
   },
   unsolicited: async (account) => (await pollEntries()).strangersPolls(await listed(account, "strangers")),
 };
