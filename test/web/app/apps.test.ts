@@ -1,4 +1,5 @@
 import { readFileSync, readdirSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect } from "chai";
 import { APPS } from "../../../web/src/app/apps";
@@ -11,6 +12,7 @@ import {
   menuLinks,
   nameServiceOn,
   remoteItemsOn,
+  type DirectoryEntry,
   type Menu,
   type WebApp,
 } from "../../../web/src/chain/webApps";
@@ -67,11 +69,15 @@ describe("The web app's optional applications", () => {
     expect(mainTabs(APPS).map(({ href }) => href)).to.deep.equal(["/", "/world", "/market", "/earn", "/wallet"]);
   });
 
-  it("are each listed under All apps, with links to their own pages", async () => {
-    for (const app of APPS.filter(({ pages }) => pages)) {
-      const listed = ((await app.directory?.()) ?? []).map(({ href }) => href);
-      expect(listed, app.contract).to.have.length.above(0);
-      expect(pathsOf(app)).to.include.members(listed);
+  it("are each listed under All apps, with links to their own pages", () => {
+    // Node.js cannot resolve the declarations' `import()` paths, which have no extension.
+    const load = createRequire(__filename);
+    for (const folder of folders) {
+      const [app] = Object.values<WebApp>(load(join(SOURCES, folder, "webApp.ts")));
+      if (app?.pages === undefined) continue;
+      const listed: readonly DirectoryEntry[] = app.directory ? load(join(SOURCES, folder, "directory.ts")).DIRECTORY : [];
+      expect(listed, folder).to.have.length.above(0);
+      expect(pathsOf(app)).to.include.members(listed.map(({ href }) => href));
     }
     expect(ROUTES.map(({ pattern }) => pattern)).to.include.members(CORE_ENTRIES.slice(1).map(({ href }) => href));
   });
