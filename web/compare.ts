@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { SAMPLES_FILE } from "../protocol/api/hostedGames";
+import { withoutPreview } from "../protocol/api/linkPreview";
 import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
 import { STAMP_FILE } from "../tools/build/cache.cjs";
 import { ensureBuilt } from "../tools/build/targets.cjs";
@@ -37,7 +38,10 @@ export async function differencesOf(origin: string, build: string): Promise<read
         redirect: "manual",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      const isSame = Buffer.from(await response.arrayBuffer()).equals(readFileSync(join(build, file)));
+      const [served, built] = [Buffer.from(await response.arrayBuffer()), readFileSync(join(build, file))];
+      // A site adds a link preview to some pages.
+      const textOf = (bytes: Buffer): string => withoutPreview(bytes.toString("latin1"));
+      const isSame = file === "index.html" ? textOf(served) === textOf(built) : served.equals(built);
       if (response.status !== 200) differences.add(`${path}: status ${response.status}`);
       else if (!isSame) differences.add(`${path}: other content`);
     }

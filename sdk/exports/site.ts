@@ -6,11 +6,12 @@
  *
  * @packageDocumentation
  */
+export { botLevelOf, botsOf } from "../../protocol/api/bots";
 export type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
 export type { MatchmakingTicket } from "../../protocol/api/lobby";
 export type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 export { enter, keyOwner, memoryKeyStore, type PlayerAccount, type KeyStore } from "../site/playerAccount";
-export { findTable } from "../site/lobby";
+export { findTable, playBots } from "../site/lobby";
 export { logIn, type Login, type LoginOptions } from "../site/logIn";
 export { ServerError, ask, type Server } from "../site/server";
 export { Table, type TableView } from "../site/table";

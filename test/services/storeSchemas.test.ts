@@ -2,14 +2,17 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { sql } from "kysely";
 import { Store } from "../../relayer/store/store";
+import { migrate } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
+import { BOTS_SCHEMA } from "../../services/bots/botTables";
 import { openTables as openIdentity } from "../../services/identity/records";
 import { IndexerStore } from "../../services/indexer/indexerStore";
 import { openBarredSafes } from "../../services/keeper/apps/people/barredSafes";
 import { EventStore } from "../../services/nostr/storage/eventStore";
 import { openTables as openSponsor } from "../../services/sponsor/sponsorTables";
+import { INVITATIONS_SCHEMA } from "../../services/web/invitations/invitationStore";
 import { codeOf } from "../support/expectError";
 import { startPostgres, type LocalPostgres } from "../support/store/postgres";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -26,6 +29,8 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   schema_version: async (at) => (await Store.open(at)).close(),
   sponsor_schema_version: (at) => using(at, openSponsor),
   identity_schema_version: (at) => using(at, openIdentity),
+  bots_schema_version: (at) => using(at, (engine) => migrate(engine, BOTS_SCHEMA)),
+  invitations_schema_version: (at) => using(at, (engine) => migrate(engine, INVITATIONS_SCHEMA)),
   keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
   indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),

@@ -38,6 +38,13 @@ describe("The comparison of a site with a build", () => {
     expect(await compare({ "assets/a.js.gz": gzipSync("a") })).to.deep.equal([]);
   });
 
+  it("ignores a link preview, but nothing that only looks like one", async () => {
+    const tag = '<meta property="og:title" content="Heist" />';
+    expect(await compare({ "index.html": `pa${tag}ge` })).to.deep.equal([]);
+    const refresh = tag.replace(" />", ' http-equiv="refresh" />');
+    expect(await compare({ "index.html": `pa${refresh}ge` })).to.have.lengthOf(2);
+  });
+
   it("finds another page, a missing file, and a file that differs only when it is compressed", async () => {
     const changes = { "index.html": "theft", "assets/a.js.gz": gzipSync("theft"), "assets/b.js": undefined };
     expect(await compare(changes)).to.have.members([

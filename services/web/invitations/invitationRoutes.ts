@@ -4,7 +4,7 @@ import * as z from "zod";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { INVITATIONS_PATH, INVITATION_ID, MAX_INVITATIONS, actionTicket } from "../../../protocol/api/invitations";
 import { settingsOf, type TableSettings } from "../../../protocol/api/lobby";
-import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { maxWager, type ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { clientOf, type Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -103,7 +103,7 @@ function idOf(host: string, challenge: string, settings: TableSettings): string 
 async function requireOffered(app: FastifyInstance, client: Client, network: ReadyNetwork, settings: TableSettings) {
   const game = await askSelf<HostedGame>(app, client, `/games/${settings.gameId}`);
   // The sequencer enforces its own limit on the wager of a fast table.
-  const stakes = { max: BigInt(network.stake), fast: BigInt(settings.stake) };
+  const stakes = { max: maxWager(network), fast: BigInt(settings.stake) };
   const text = (each: TableSettings): string => JSON.stringify(settingsOf(each));
   if (game && tablesOffered(game, settings.seats, stakes).map(text).includes(text(settings))) return;
   throw new HttpError(409, "NOT_OFFERED", "This site offers no table with these settings.");

@@ -33,6 +33,14 @@ describe("Ratings", () => {
     expect(await ratings("a", "stranger")).to.deep.equal([undefined, undefined]);
   });
 
+  it("leave out a game with a bot, which also earns no tournament points and no opponent [BOTS-6]", async () => {
+    const withTwo = { ...win("a", "b"), seats: ["a", "b", "bot"], shares: [10_000, 0, 0] };
+    await recordResults(store, [win("a", "bot"), win("bot", "b"), withTwo], { bot: "easy" });
+    const counts = ["rating", "points", "pair", "played"] as const;
+    const sizes = await Promise.all(counts.map(async (kind) => (await store.entitiesUnder(kind)).size));
+    expect(sizes).to.deep.equal([0, 0, 0, 7]);
+  });
+
   it("are pairwise by shares, divided by the number of opponents", () => {
     expect(ratingsAfter([1_500, 1_500, 1_500], [10_000, 0, 0], () => true)).to.deep.equal([1_516, 1_492, 1_492]);
     expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);

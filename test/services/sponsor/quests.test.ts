@@ -7,10 +7,13 @@ import { Quests } from "../../../services/sponsor/quests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables, type SponsorDb } from "../../../services/sponsor/sponsorTables";
+import { codeOf } from "../../support/failures";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 
 const DAY_MS = 86_400_000;
 const [PROOF, BROKEN] = ["0x01", "0xbad0"];
+/** The leaf of the only table at which the opponent is a bot. */
+const WITH_BOT = 199;
 const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, achievements: 0n };
 const { signal } = new AbortController();
 const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
@@ -53,10 +56,10 @@ describe("The sponsor's quests on PostgreSQL", () => {
     });
     const session = async (leaf: number) => ({
       ...{ phase: "running", opening: BigInt(leaf), lifeSeconds: 1_000 * leaf, game: { gameId: 1n } },
-      players: [{ owner: ownerOf(Math.floor(leaf / 100)) }],
+      players: [{ owner: ownerOf(Math.floor(leaf / 100)) }, { owner: leaf === WITH_BOT ? "bot" : "person" }],
     });
     const quests = new Quests({
-      ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
+      ...{ db, clock, config: { games: [1], bots: { bot: "easy" } }, sequencer: { session }, log: { info: () => undefined } },
       budget: new Budget(
         db,
         { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
@@ -85,6 +88,11 @@ describe("The sponsor's quests on PostgreSQL", () => {
     const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
     return { world, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
+
+  it("count no game against a bot [BOTS-6]", async () => {
+    expect(await codeOf(scene().sit(WITH_BOT))).to.equal("NOT_SPONSORED");
+    expect(await db.selectFrom("sponsor_seats").selectAll().execute()).to.deep.equal([]);
+  });
 
   it("hold an address's limit against requests at once", async () => {
     const { sit } = scene();

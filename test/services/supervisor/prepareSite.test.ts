@@ -64,6 +64,7 @@ describe("The start of a site", () => {
       },
       nostr: await place(),
       identity: await place(),
+      bots: await place(),
       sequencer: await place({ sender: keys[0] }),
       sponsor: await place({ sender: keys[1] }),
       ...(keys[2] && { keeper: await place({ sender: keys[2] }) }),

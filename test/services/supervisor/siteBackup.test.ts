@@ -16,6 +16,7 @@ import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { startBots } from "../../../services/bots/startBots";
 import { startFiles } from "../../../services/files/startFiles";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
@@ -82,6 +83,7 @@ describe("A site's backup", () => {
       games: Object.fromEntries(GAMES.map((game) => [game, 1])),
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
+      bots: await place(),
       keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
       ...{ indexer: await place(), files: await place(), nostr: await place(), identity: await place() },
     };
@@ -103,6 +105,7 @@ describe("A site's backup", () => {
       keeper: () => startKeeper(site.keeper!, log),
       indexer: () => startIndexer(site.indexer, log),
       files: () => startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log),
+      bots: () => startBots(site.bots, log),
       identity: () => startIdentity(site.identity, log),
     };
     // A new service must be started here too, so that the test sees the files that it creates.

@@ -22,7 +22,7 @@ export const mainTabs = (apps: readonly WebApp[]): readonly Tab[] => [
 /** Returns the `href` of the main tab to highlight on a page. It matches no tab if the page belongs to none. */
 export function currentTab(apps: readonly WebApp[], path: string): string {
   const section = sectionOf(path);
-  if (/^\/(play|table)/.test(section)) return PLAY.href;
+  if (/^\/(play|table|i$)/.test(section)) return PLAY.href;
   if (OTHER_TABS.some(({ href }) => href === section)) return section;
   const owner = apps.find(({ pages = {} }) => Object.keys(pages).map(sectionOf).includes(section));
   return owner?.tab?.href ?? owner?.parentTab ?? section;

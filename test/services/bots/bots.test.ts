@@ -1,0 +1,162 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { getBytes } from "ethers";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { BOTS_PATH, botsOf } from "../../../protocol/api/bots";
+import { openEngine } from "../../../runtime/sql/openEngine";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { ticTacToe } from "../../../sdk/games/ticTacToe";
+import { playBots } from "../../../sdk/site/lobby";
+import { ask } from "../../../sdk/site/server";
+import { loadRoster } from "../../../services/bots/botKeys";
+import type { BotsConfig } from "../../../services/bots/botsConfig";
+import { BotTables, LEASE_MS, MAX_GAME_MS, openBotTables, type BotsDatabase } from "../../../services/bots/botTables";
+import { startBots } from "../../../services/bots/startBots";
+import { codeOf } from "../../support/failures";
+import { ticTacToeRules } from "../../support/games/ticTacToeRules";
+import { now, until } from "../../support/layer2/sequencer";
+import { VENUE, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { FREE, SILENT, startPlaySite } from "../../support/scenes/playScene";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const filesIn = (folder: string) => ({ keyFile: join(folder, "bots.key"), tokenSecretFile: join(folder, "secret") });
+
+async function run(config: BotsConfig): Promise<() => Promise<void>> {
+  const [end, { parts, closables }] = [new AbortController(), await startBots(config, SILENT)];
+  const working = Promise.allSettled(parts.map((part) => part(end.signal)));
+  return async () => {
+    end.abort();
+    await working;
+    for (const { close } of closables) await close();
+  };
+}
+
+/** Starts a web server and the bots service, and opens the accounts of two hard bots. */
+async function siteWithBots(scene: Scene) {
+  const [folder, port] = [temporaryFolder("bots-"), await freePort()];
+  const site = await startPlaySite(scene, { bots: `http://127.0.0.1:${port}` });
+  const config: BotsConfig = {
+    ...{ ...filesIn(folder), maxSeats: 40, host: "127.0.0.1", port, proxies: [], venue: VENUE, ownsSequencer: true },
+    ...{ sequencer: scene.baseUrl, sponsor: "http://127.0.0.1:9", web: site.server.origin },
+    store: { sqlite: join(folder, "bots.sqlite") },
+  };
+  const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
+  for (const bot of bots) scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), asset: 0, amount: 1_000n } as never);
+  await until(async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
+  let stop = await run(config);
+  return {
+    ...{ ...site, bots },
+    async restart(meanwhile: () => Promise<unknown>) {
+      await stop();
+      await meanwhile();
+      stop = await run(config);
+    },
+    close: () => stop().then(site.close),
+  };
+}
+
+const withBots = (test: (site: Awaited<ReturnType<typeof siteWithBots>>, scene: Scene) => Promise<void>) => () =>
+  withScene(ticTacToeRules, 1_000n, async (scene) => {
+    const site = await siteWithBots(scene);
+    await test(site, scene).finally(site.close);
+  });
+
+describe("The bots service", () => {
+  it(
+    "plays a game to its payout, although it is restarted in the middle [BOTS-5]",
+    withBots(async ({ server, player: enter, bots, restart }, { api }) => {
+      const player = await enter(0);
+      const table = await playBots({ server, player, ticket: { ...FREE, players: bots.slice(0, 1) } });
+      const mark = async (): Promise<void> => {
+        const session = await api.session(table);
+        const [cell] = session ? ticTacToe.choices(ticTacToe.read(getBytes(session.state)), 0) : [];
+        if (session && cell !== undefined) await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
+      };
+      await restart(mark);
+      await until(() => mark().then(async () => (await api.finished(table)) !== undefined));
+      expect(ticTacToe.result(ticTacToe.read(getBytes((await api.finished(table))!.state)))).to.deep.equal([0, 10_000]);
+    }),
+  );
+
+  it(
+    "joins no table with a wager, other settings, or another person [BOTS-3]",
+    withBots(async ({ server, player: enter, bots: [bot = ""] }, { api, game }) => {
+      const [{ account, balance }, friend] = [await enter(0), await enter(1)];
+      const usual = { ...FREE, game, stake: 0n, players: 2, setup: new Uint8Array(), guests: [bot], startBy: now() + 60n };
+      const changes = [
+        ...[{ stake: 1n }, { moveSeconds: 3_600, lifeSeconds: 360_000 }, { setup: Uint8Array.of(1) }],
+        ...[{ guests: [] }, { players: 3, guests: [bot, friend.address] }, { players: 3, guests: [bot, bot] }],
+      ];
+      for (const [at, change] of changes.entries()) {
+        const { session } = await account.openSession(balance, { ...usual, ...change });
+        expect(await codeOf(ask(server, BOTS_PATH, { session: session.index })), `${at}`).to.equal("NOT_FOR_BOTS");
+        expect((await api.session(session))?.players).to.have.lengthOf(1);
+      }
+    }),
+  );
+
+  it(
+    "seats the same bots at several tables at once, and at most three for one client [BOTS-4]",
+    withBots(async ({ server, player: enter, bots }, { api }) => {
+      const players = [await enter(0), await enter(1), await enter(2)];
+      const ticket = { ...FREE, seats: 3, players: bots };
+      await Promise.all(players.map((player) => playBots({ server, player, ticket })));
+      expect(await codeOf(playBots({ server, player: players[0]!, ticket }))).to.equal("TOO_MANY_BOT_GAMES");
+      expect(await api.sessionsOf(players[0]!.account.index)).to.have.lengthOf(1);
+    }),
+  );
+
+  it("has the same bots on every machine, and keeps them when the token secret is replaced", () => {
+    const files = filesIn(temporaryFolder("bots-"));
+    const roster = loadRoster(files);
+    expect(loadRoster({ ...files, keyFile: `${files.keyFile}.other` })).to.deep.equal(roster);
+    rmSync(files.tokenSecretFile);
+    expect(loadRoster(files)).to.deep.equal(roster);
+    expect(loadRoster(filesIn(temporaryFolder("bots-")))).not.to.have.any.keys(Object.keys(roster));
+  });
+});
+
+describe("The bots' tables on PostgreSQL", () => {
+  let server: LocalPostgres;
+  let engine: SqlEngine<BotsDatabase>;
+  let time = 0;
+  const newProcess = () => new BotTables(engine.db, 40, { now: () => time });
+  const tableOf = (opening: number, address = `${opening}`, weight = 1n) => ({
+    ...{ opening: `${opening}`, leaf: 1n, weight, client: `${opening}`, address, ip: address },
+  });
+
+  before(async () => {
+    server = await startPostgres();
+    engine = openEngine({ postgres: await server.createDatabase("bots") }, () => undefined);
+    await openBotTables(engine, "0xb0", "bots.key");
+  });
+  afterEach(() => engine.db.deleteFrom("bot_tables").execute());
+  after(() => engine.close().then(() => server.stop()));
+
+  it("pass to one other process with their secrets when a lease ends, and the old one cannot write [BOTS-5]", async () => {
+    const [old, ...others] = [newProcess(), newProcess(), newProcess()];
+    await old.add(tableOf(1));
+    const store = await old.storeOf("1");
+    await store.put("seat", "secret");
+    expect([await others[0].add(tableOf(1)), await others[0].claim()]).to.deep.equal([undefined, []]);
+    time += LEASE_MS;
+    expect((await Promise.all(others.map((each) => each.claim()))).flat()).to.have.lengthOf(1);
+    await expect(store.put("seat", "another secret")).to.be.rejected;
+    expect([await (await others[0].storeOf("1")).get("seat"), await old.claim()]).to.deep.equal(["secret", []]);
+  });
+
+  it("are limited per address and for all processes together, and expire [BOTS-4]", async () => {
+    await newProcess().add(tableOf(1, "school", 10n));
+    expect(await codeOf(newProcess().add(tableOf(2, "school")))).to.equal("BOTS_BUSY");
+    for (const opening of [3, 4, 5]) await newProcess().add(tableOf(opening, undefined, 10n));
+    expect(await codeOf(newProcess().add(tableOf(6)))).to.equal("BOTS_BUSY");
+    time += MAX_GAME_MS;
+    expect([await newProcess().claim(), await codeOf(newProcess().add(tableOf(6)))]).to.deep.equal([[], "done"]);
+  });
+
+  it("refuse a machine that has other bots", async () => {
+    expect(await codeOf(openBotTables(engine, "0xb1", "bots.key"))).to.equal("CONFIG_INVALID");
+  });
+});

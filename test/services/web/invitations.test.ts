@@ -1,0 +1,168 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { join } from "node:path";
+import { expect } from "chai";
+import { WebSocket } from "ws";
+import { INVITATION_SECONDS, MAX_INVITATIONS, ticketOf, type Invitation, type InvitationAction } from "../../../protocol/api/invitations";
+import { withoutPreview } from "../../../protocol/api/linkPreview";
+import { tableName } from "../../../protocol/layer2/tableName";
+import { openEngine } from "../../../runtime/sql/openEngine";
+import { changeInvitation } from "../../../sdk/site/invitations";
+import { findTable } from "../../../sdk/site/lobby";
+import type { PlayerAccount } from "../../../sdk/site/playerAccount";
+import { ask } from "../../../sdk/site/server";
+import { InvitationStore, type InvitationTables } from "../../../services/web/invitations/invitationStore";
+import { codeOf } from "../../support/failures";
+import { ticTacToeRules } from "../../support/games/ticTacToeRules";
+import { withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { FREE, NETWORK, PAGE, PICTURE, startPlaySite, type PlaySite } from "../../support/scenes/playScene";
+import { startPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const WAGER = { ...FREE, stake: "100" };
+const creation = (settings = FREE) => ({ type: "create", settings, nonce: randomUUID(), language: "en" }) as const;
+const send = ({ server }: PlaySite, player: PlayerAccount, action: InvitationAction, settings = FREE) =>
+  changeInvitation(server, NETWORK, player, action, settings);
+const read = ({ server }: PlaySite, id: string) => ask<Invitation[]>(server, `/invitations?ids=${id}`);
+
+type Start = (settings?: Parameters<typeof startPlaySite>[1]) => Promise<PlaySite>;
+
+/** Runs a test that can start web servers, which share one database unless it says otherwise. */
+const withSites = (test: (start: Start, scene: Scene) => Promise<void>) => () =>
+  withScene(ticTacToeRules, 1_000n, async (scene) => {
+    const [store, sites] = [{ sqlite: join(temporaryFolder("invitations-"), "store.sqlite") }, Array<PlaySite>()];
+    const start: Start = (settings) => startPlaySite(scene, { store, ...settings }).then((site) => (sites.push(site), site));
+    await test(start, scene).finally(() => Promise.all(sites.map(({ close }) => close())));
+  });
+
+describe("An invitation", () => {
+  it(
+    "survives a restart, locks nothing until both players come, and is then used up [INVITE-2]",
+    withSites(async (start, { api }) => {
+      const first = await start();
+      const [ada, bob, eve] = [await first.player(0), await first.player(1), await first.player(2)];
+      const { id } = await send(first, ada, creation(WAGER), WAGER);
+      await first.close();
+      const site = await start();
+      const accepted = await send(site, bob, { type: "join", id }, WAGER);
+      expect(accepted).to.deep.include({ host: ada.address, guests: [bob.address], settings: WAGER });
+      expect(await codeOf(send(site, eve, { type: "join", id }, WAGER))).to.equal("INVITATION_FULL");
+      const seek = (player: PlayerAccount, onStage = (): void => undefined) =>
+        findTable({ server: site.server, player, ticket: ticketOf(accepted)!, onStage, signal: new AbortController().signal });
+      expect(await codeOf(seek(eve))).to.equal("FORGED");
+      let waiting: Promise<unknown> | undefined;
+      await new Promise<void>((resolve) => (waiting = seek(bob, resolve)));
+      for (const { account } of [ada, bob]) expect(await api.sessionsOf(account.index)).to.deep.equal([]);
+      const table = await seek(ada);
+      expect(await waiting).to.deep.equal(table);
+      await send(site, ada, { type: "start", id, table: tableName(table!) }, WAGER);
+      expect(await codeOf(send(site, bob, { type: "join", id }, WAGER))).to.equal("INVITATION_CLOSED");
+    }),
+  );
+
+  it(
+    "can be made and changed only by its own players, and only for a table that the site offers [INVITE-1]",
+    withSites(async (start) => {
+      const site = await start();
+      const [ada, bob, eve] = [await site.player(0), await site.player(1), await site.player(2)];
+      const [asAda, action] = [{ ...eve, account: ada.account }, creation()];
+      const { id } = await send(site, ada, action);
+      expect((await send(site, ada, action)).id).to.equal(id);
+      const attempts = [
+        () => send(site, asAda, creation()),
+        () => send(site, asAda, { type: "leave", id }),
+        () => changeInvitation(site.server, { id: "0x02" }, ada, { type: "leave", id }, FREE),
+        () => send(site, eve, { type: "leave", id }),
+        () => send(site, eve, { type: "start", id, table: "1-a" }),
+        ...[{ stake: "101" }, { moveSeconds: 61 }, { gameId: 2 }].map((change) => () => send(site, eve, creation({ ...FREE, ...change }), { ...FREE, ...change })),
+      ];
+      const codes = [];
+      for (const attempt of attempts) codes.push(await codeOf(attempt()));
+      expect(codes.join(" ")).to.equal("FORGED FORGED FORGED NOT_INVITED NOT_INVITED NOT_OFFERED NOT_OFFERED NOT_OFFERED");
+      await send(site, bob, { type: "join", id });
+      expect((await send(site, bob, { type: "leave", id })).guests).to.deep.equal([]);
+      expect((await send(site, ada, { type: "leave", id })).state).to.equal("cancelled");
+      expect(await codeOf(send(site, eve, { type: "join", id }))).to.equal("INVITATION_CLOSED");
+    }),
+  );
+
+  it(
+    "has one guest if two accept on different machines, and its host is notified on a third",
+    withSites(async (start) => {
+      const postgres = await startPostgres();
+      const store = { postgres: await postgres.createDatabase("invitations") };
+      const sites = [await start({ store }), await start({ store }), await start({ store })] as const;
+      try {
+        const [ada, ...guests] = [await sites[0].player(0), await sites[0].player(1), await sites[0].player(2)];
+        const socket = new WebSocket(`${sites[2].server.origin.replace("http", "ws")}/changes`);
+        await once(socket, "open").then(() => socket.send(JSON.stringify([ada.address])));
+        const accepted = new Promise((resolve) =>
+          socket.on("message", async (data) => {
+            const [found] = String(data).includes(ada.address) ? await read(sites[2], (await created).id) : [];
+            if (found?.players !== undefined) resolve(found.guests.length);
+          }),
+        );
+        const created = send(sites[0], ada, creation());
+        const { id } = await created;
+        const codes = await Promise.all(guests.map((guest, at) => codeOf(send(sites[at]!, guest, { type: "join", id }))));
+        expect(codes).to.have.members(["done", "INVITATION_FULL"]);
+        expect(await accepted).to.equal(1);
+        socket.terminate();
+      } finally {
+        await Promise.all(sites.map(({ close }) => close())).finally(() => postgres.stop());
+      }
+    }),
+  );
+
+  it("lasts a day, counts against limits until it is deleted, and calls its players at most every five minutes [INVITE-3]", async () => {
+    const [engine, clock] = [openEngine<InvitationTables>({ sqlite: ":memory:" }, () => undefined), { time: 1, now: () => clock.time }];
+    const store = new InvitationStore(engine, clock, () => undefined, { perAddress: MAX_INVITATIONS + 1, total: MAX_INVITATIONS + 2 });
+    const create = (address: string) => store.create({ id: `${++clock.time}`, host: "ada", language: "en", address }, FREE);
+    for (let count = 0; count <= MAX_INVITATIONS; count++) await create("home");
+    expect((await store.find(["2", "3"])).map(({ state }) => state)).to.deep.equal(["cancelled", "open"]);
+    const codes = [await codeOf(create("home")), await codeOf(create("work")), await codeOf(create("school"))];
+    expect(codes).to.deep.equal(["TOO_MANY_INVITATIONS", "done", "TOO_MANY_INVITATIONS"]);
+    const call = async (player: string) => (clock.time++, await store.apply({ type: "join", id: "9" }, player)).called_at;
+    const calls = [await call("bob"), await call("bob"), await call("ada")];
+    expect(calls.map((at) => at - calls[0]!)).to.deep.equal([0n, 0n, 2n]);
+    clock.time = 8 + 1_000 * INVITATION_SECONDS;
+    expect([await codeOf(store.get("8")), await codeOf(store.get("9"))]).to.deep.equal(["UNKNOWN", "done"]);
+    await store.sweep();
+    expect(await codeOf(create("home"))).to.equal("done");
+    await engine.close();
+  });
+});
+
+describe("A link preview", () => {
+  const tagsOf = (html: string): Record<string, string> =>
+    Object.fromEntries([...html.matchAll(/property="og:(\w+)" content="([^"]*)"/g)].map(([, name, text]) => [name, text]));
+
+  it(
+    "names the host, the game and the wager, has a picture, and adds nothing else to the page [INVITE-4]",
+    withSites(async (start) => {
+      const site = await start({ name: `"><script>$'` });
+      const [ada, name] = [await site.player(0), "&#34;&#62;&#60;script&#62;$&#39;"];
+      const { id } = await send(site, ada, creation(WAGER), WAGER);
+      const pageAt = async (path: string, headers = {}) => (await fetch(site.server.origin + path, { headers })).text();
+      const page = await pageAt(`/i/${id}`);
+      expect(tagsOf(page)).to.deep.include({
+        title: `${ada.address.slice(0, 6)} invites you to play ${name}`,
+        description: "2 players, 0.0000000000000001 BNB each. Three in a row.",
+        url: `${site.server.origin}/i/${id}`,
+      });
+      expect(withoutPreview(page)).to.equal(withoutPreview(PAGE));
+      const picture = await fetch(tagsOf(page).image!);
+      expect([picture.headers.get("content-type"), Buffer.from(await picture.arrayBuffer())]).to.deep.equal(["image/png", PICTURE]);
+
+      const { session } = await ada.account.openSession(ada.balance, {
+        ...{ ...FREE, stake: 0n, players: 2, setup: new Uint8Array(), game: (await ada.api.games())[0]! },
+        startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
+      });
+      expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(`${name}: ${ada.address.slice(0, 6)}`);
+      expect(tagsOf(await pageAt("/play/tic-tac-toe")).title).to.equal(name);
+      for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"])
+        expect(await pageAt(path), path).to.equal(PAGE);
+      expect(await pageAt(`/i/${id}`, { "sec-fetch-site": "none", "sec-fetch-dest": "document" })).to.equal(PAGE);
+    }),
+  );
+});
