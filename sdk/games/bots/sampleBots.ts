@@ -72,14 +72,16 @@ const TRUST = 0.6;
 const BLUFFS = 0.2;
 
 /**
- * The easy bot raises by a little and challenges on a whim, without looking at its dice. The medium bot goes by the
+ * The easy bot makes any small raise, and challenges at random once a bid exceeds its own dice by two. The medium bot goes by the
  * expected count. The hard bot computes the odds of each choice, takes the last bid as a hint, and sometimes bluffs.
  */
 export const LIARS_DICE_BOTS: Bots<LiarsDiceView, LiarsDiceChoice> = {
-  async easy(view, player, { random }) {
-    const choices = liarsDice.choices(view, player);
-    const isDoubtful = choices.includes("doubt") && random() < 0.3;
-    return isDoubtful ? "doubt" : pick(choices.slice(0, FACES.length), random);
+  async easy(view, player, { secrets, random }) {
+    const [choices, own] = [liarsDice.choices(view, player), (await ownDice(view, player, secrets)) ?? []];
+    const unseen = (view.bid?.quantity ?? 0) - own.filter((die) => die === view.bid?.face).length;
+    const raises = choices.filter((choice) => choice !== "doubt").slice(0, FACES.length);
+    const isDoubtful = unseen > 1 && random() < 0.2 * unseen;
+    return pick(isDoubtful || raises.length === 0 ? choices.slice(-1) : raises, random);
   },
   medium: simpleLiarsDice,
   async hard(view, player, { secrets, random }) {

@@ -95,7 +95,7 @@ describe("A guest and the owner of a wallet", () => {
     await link(bob, "Join my game").waitFor();
     await audit(bob, "conversation");
     await link(bob, "Join my game").click();
-    for (const page of [ada, bob]) await pressAsPlayer(page, "Join game", false);
+    await pressAsPlayer(bob, "Join game", false);
     for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
     await button(bob, "Chat").click();
     await bob.getByLabel("Your message").waitFor();

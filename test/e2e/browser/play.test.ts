@@ -50,7 +50,7 @@ describe("Two people without a wallet", () => {
     const link = await invite(ada.page, "tic-tac-toe");
     await expectAccessible(ada.page);
     await bob.page.goto(link);
-    await see(bob.page, "You are invited: 0.1 BNB, 2 players");
+    await see(bob.page, "0.1 BNB · 2 players");
     await follow(bob.page, link);
     const [first, second] = await bySeats(ada.page, bob.page);
     const [spectator, table] = [await newPerson(browser, local.webApp.url), first.url()];

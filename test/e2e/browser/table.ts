@@ -30,7 +30,7 @@ export async function invite(page: Page, game: string): Promise<string> {
 
 export async function follow(page: Page, link: string): Promise<void> {
   await page.goto(link);
-  await pressAsPlayer(page, "Join game", !/table=\d-0-/.test(link));
+  await pressAsPlayer(page, "Join game", (await page.locator(".invitation").getAttribute("data-stake")) !== "0");
 }
 
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */

@@ -11,7 +11,7 @@ import { picture } from "./audit";
 import { button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
-import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, showHand, turn } from "./table";
+import { boardOf, bySeats, chooseTable, mark, meet, showHand, turn } from "./table";
 
 describe("A player in trouble", () => {
   let browser: Browser;
@@ -130,15 +130,8 @@ describe("A player in trouble", () => {
     await theirs(bob, "Row 1, column 3");
   });
 
-  it("follows an invitation whose host has gone, and risks nothing; or a link to no table", async () => {
-    const [ada, bob] = [await someone(), await someone()];
-    const link = await invite(ada.page, "tic-tac-toe");
-    await ada.page.close();
-    await follow(bob.page, link);
-    await button(bob.page, "Stop waiting").click();
-    await see(bob.page.locator("header"), /^1 BNB$/);
-    await bob.page.goto(link.replace("-3600", "-61"));
-    await see(bob.page, "This invitation is for a table that this site does not support.");
+  it("follows a link to no table", async () => {
+    const bob = await someone();
     await bob.page.goto("/table/4000000000");
     await see(bob.page, "This game has ended.");
   });

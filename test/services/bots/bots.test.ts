@@ -43,7 +43,7 @@ async function siteWithBots(scene: Scene) {
     store: { sqlite: join(folder, "bots.sqlite") },
   };
   const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
-  for (const bot of bots) scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), asset: 0, amount: 1_000n } as never);
+  for (const bot of bots) scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
   await until(async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
   let stop = await run(config);
   return {

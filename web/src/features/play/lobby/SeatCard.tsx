@@ -9,80 +9,63 @@ import { useStanding } from "../../../account/standing";
 import { readyNetwork } from "../../../chain/networkState";
 import { Starting } from "../../../chain/Starting";
 import { t } from "../../../ui/language";
-import { Failure } from "../../../chain/useAction";
+import { Failure, useAction } from "../../../chain/useAction";
 import { useWaiting, localize } from "../../../chain/games";
 import { useItems } from "../../../account/items";
-import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "../../../chain/tableSettings";
+import { clockText, keyOf, stakeText, useOffered } from "../../../chain/tableSettings";
 import { joinedGame, tournamentOf } from "../tournament";
 import { useSeeking } from "../useSeeking";
 import { Waiting } from "./Waiting";
 
-/**
- * Lets the player choose table settings, then shows the matchmaking status. If the URL has `room` and `table`
- * parameters, it shows an invitation to that table instead.
- */
+/** Lets the player choose table settings, and then look for an opponent or invite a friend. */
 export function SeatCard({ game }: { readonly game: HostedGame }) {
-  const { room, table = "" } = useLocation().query;
+  const [{ route }, inviting] = [useLocation(), useAction()];
   const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
-  const seats = useSignal(room ? `${Number.parseInt(table)}` : (sizes[0] as string));
-  const chosen = useSignal(table);
+  const seats = useSignal(sizes[0] as string);
+  const chosen = useSignal("");
   const item = useSignal("0");
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
   // Preload the table page, because the move clock starts as soon as the last seat is taken.
   useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
-  const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
-  const { ticket, stage, isBusy } = seeking;
-  if (stage !== undefined) {
-    const link = ticket?.room && location.origin + invitationPath(game, ticket.room, ticket);
-    return <Waiting seeking={seeking} link={link} />;
-  }
-  if (room && offered && !settings)
-    return <p class="problem">{t("This invitation is for a table that this site does not support.")}</p>;
+  const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? offered?.[0];
+  if (seeking.stage !== undefined) return <Waiting game={game} seeking={seeking} />;
+  const [isBusy, problem] = [seeking.isBusy || inviting.isBusy, seeking.problem ?? inviting.problem];
   const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
-  const seek =
-    (name?: string, joins = false) =>
-    (): void => {
-      joinedGame.value = joins ? game.id : undefined;
-      if (settings) seeking.seek({ ...settings, room: name }, BigInt(item.value));
-    };
+  const seek = (joins: boolean) => (): void => {
+    joinedGame.value = joins ? game.id : undefined;
+    if (settings) seeking.seek(settings, BigInt(item.value));
+  };
+  const inviteFriend = (): void =>
+    inviting.run(async () => {
+      joinedGame.value = undefined;
+      if (settings) route(await (await import("../invitations/invite")).invite(settings, BigInt(item.value)));
+    });
   return (
     <>
-      {room && (
-        <h2>
-          {t("You are invited: {stake}, {seats} players", {
-            stake: settings && stakeText(settings),
-            seats: seats.value,
-          })}
-        </h2>
-      )}
       <div class="actions">
-        <button class="primary" disabled={!isReady} onClick={seek(room)}>
-          {isBusy ? t("One moment…") : room ? t("Join game") : t("Play now")}
+        <button class="primary" disabled={!isReady} onClick={seek(false)}>
+          {isBusy ? t("One moment…") : t("Play now")}
         </button>
-        {!room && (
-          <button disabled={!isReady} onClick={seek(newRoom())}>
-            {t("Invite a friend")}
-          </button>
-        )}
+        <button disabled={!isReady} onClick={inviteFriend}>
+          {t("Invite a friend")}
+        </button>
       </div>
-      {!room && (
-        <Pills
-          label={t("Wager")}
-          value={chosen}
-          selected={settings && keyOf(settings)}
-          of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
-        />
-      )}
-      {!room && sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
+      <Pills
+        label={t("Wager")}
+        value={chosen}
+        selected={settings && keyOf(settings)}
+        of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
+      />
+      {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
       {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
-      {!room && settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
-        <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
+      {settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
+        <button class="plain" disabled={!isReady} onClick={seek(true)}>
           {t("Join tournament")}
         </button>
       )}
       {/* Keep this above the error message, which can appear late and would shift it just as the user taps. */}
-      <AddFunds stake={BigInt(settings?.stake ?? 0)} hasFailed={seeking.problem !== undefined} />
-      <Failure problem={seeking.problem} />
+      <AddFunds stake={BigInt(settings?.stake ?? 0)} hasFailed={problem !== undefined} />
+      <Failure problem={problem} />
       <p class="muted clock-text">{settings && clockText(settings)}</p>
       {!game.isListed && <p class="note">{t("This site has not reviewed this game, so wagers are disabled.")}</p>}
       <Starting />
@@ -103,7 +86,7 @@ function labelOf(
 }
 
 /** Links to the wallet if the balance is too low. A test network offers a gift first, so it waits for a failure. */
-function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonly hasFailed: boolean }) {
+export function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonly hasFailed: boolean }) {
   const nativeBalance = useStanding().value?.nativeBalance;
   const mayGetGift = readyNetwork()?.isTestnet !== false && !hasFailed;
   if (mayGetGift || nativeBalance === undefined || nativeBalance >= stake) return null;
@@ -114,7 +97,7 @@ function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonly hasFa
   );
 }
 
-function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
+export function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
   const held = useItems().value;
   const owned = game.manifest.items
     .map((item) => [`${equipmentId(game.id, item.number)}`, localize(item).name] as const)
