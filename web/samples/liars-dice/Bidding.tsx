@@ -24,20 +24,24 @@ export function Bidding({ view, choices, choose, own }: BiddingProps) {
   const moment = `${round} ${bid?.quantity} ${bid?.face}`;
   const [draft, setDraft] = useState({ moment: "", face: 1, quantity: 1 });
   const minOf = (of: number): number => (bid === undefined ? 1 : bid.quantity + Number(of <= bid.face));
-  const margin = (of: number): number => own.filter((die) => die === of).length - minOf(of);
+  const held = (of: number): number => own.filter((die) => die === of).length;
+  const margin = (of: number): number => held(of) - minOf(of);
   const possible = FACES.filter((each) => minOf(each) <= total);
   const suggested = possible.reduce<number>(
     (best, each) => (margin(each) >= margin(best) ? each : best),
     possible[0] ?? 6,
   );
-  const { face, quantity: wanted } = draft.moment === moment ? draft : { face: suggested, quantity: 1 };
+  const { face, quantity: wanted } = draft.moment === moment ? draft : { face: suggested, quantity: held(suggested) };
   const quantity = Math.min(Math.max(wanted, minOf(face)), total);
   const step = (by: number) => () => setDraft({ moment, face, quantity: quantity + by });
   return (
     <>
       <div class="faces" role="group" aria-label={say("Face", "点数")}>
         {FACES.map((each) => (
-          <button aria-pressed={face === each} onClick={() => setDraft({ moment, face: each, quantity: wanted })}>
+          <button
+            aria-pressed={face === each}
+            onClick={() => setDraft({ moment, face: each, quantity: draft.moment === moment ? wanted : 1 })}
+          >
             <Die face={each} />
           </button>
         ))}

@@ -128,7 +128,7 @@ const Seat = ({ table, player, hand, face, isOpen, isLoser, isDue }: SeatProps) 
       {hand.length === 0 ? say(" (out)", "（出局）") : isLoser && " −1"}
     </span>
     <div class="mat">
-      {hand.map((die, place) => (
+      {[...hand].sort().map((die, place) => (
         <Die face={isOpen ? die : undefined} counts={die === face} place={place} />
       ))}
       {hand.length > 0 && <Cup count={hand.length} />}

@@ -23,7 +23,7 @@ export const say = (english: string, chinese: string): string =>
 /** Names a seat as the player at `seat` would. */
 export function nameOf(player: number, { seat, seats }: BoardTable): string {
   if (player === seat) return say("You", "你");
-  return seats === 2 && seat !== null ? say("Opponent", "对方") : say(`Player ${player + 1}`, `玩家 ${player + 1}`);
+  return seats === 2 && seat !== null ? say("Opponent", "对方") : say(`Player ${player + 1}`, `${player + 1} 号玩家`);
 }
 
 /**

@@ -45,6 +45,7 @@ function Card({ ended, rematch, shareUrl, children }: ResultCardProps & { readon
         <Glyph name="close" />
       </button>
       <div class="result-facts" role="status">
+        {place === "won" && <Trophy />}
         <h2 ref={heading} tabIndex={-1}>
           {titleOf(ended)}
         </h2>
@@ -107,6 +108,16 @@ function Share({ path, text }: { readonly path: string; readonly text: string })
     </>
   );
 }
+
+const Trophy = () => (
+  <svg class="trophy" viewBox="0 0 64 64" aria-hidden="true">
+    <path d="M17 12H7c0 12 5 17 13 18M47 12h10c0 12-5 17-13 18" fill="none" stroke="#dc9f24" stroke-width="4" />
+    <path d="M28 38h8l2 14H26z" fill="#dc9f24" />
+    <path d="M16 5h32v18a16 17 0 0 1-32 0z" fill="#f7c548" />
+    <path d="m32 12 2.8 6 6.5.8-4.8 4.5 1.3 6.4-5.8-3.2-5.8 3.2 1.3-6.4-4.8-4.5 6.5-.8z" fill="#fff6d6" />
+    <rect x="18" y="51" width="28" height="9" rx="3" fill="#b5651d" />
+  </svg>
+);
 
 /** The pieces are spread by multiples of irrational numbers, which looks random and stays the same on each render. */
 const Confetti = () => (

@@ -20,7 +20,7 @@ export interface StagePlayer {
   readonly name: string;
   /** Selects the robot as the default avatar. */
   readonly isBot?: boolean;
-  /** Replaces the default avatar and name in the player's row. */
+  /** Replaces the default avatar and name in the player's row. The user's own seat gets a row only with this. */
   readonly row?: ComponentChildren;
 }
 
@@ -93,7 +93,7 @@ export function Stage(props: StageProps) {
         </EndedGameContext.Provider>
       </div>
       <ThirdPartyNotice game={game} />
-      {seat !== undefined && <Seats {...props} isOwn />}
+      {players[seat ?? -1]?.row && <Seats {...props} isOwn />}
       {props.children}
       {ended ? (
         <div class="table-status" hidden={isCovered}>
