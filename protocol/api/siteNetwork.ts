@@ -1,3 +1,4 @@
+import type { BotRoster } from "./bots";
 import type { OnchainConfig } from "./onchainConfig";
 
 /** Contract names of the sample games. */
@@ -38,7 +39,9 @@ export interface WagerRules {
 }
 
 /** The URLs that an operator has configured for the web app's footer. `contact` may be a `mailto:` URL. */
-export type SiteLinks = Readonly<Partial<Record<"terms" | "contact" | "developerGuide" | "source", string | undefined>>>;
+export type SiteLinks = Readonly<
+  Partial<Record<"terms" | "contact" | "developerGuide" | "source", string | undefined>>
+>;
 
 /** The configuration of a running site and its rollup, as returned by `GET /network`. */
 export interface ReadyNetwork {
@@ -84,7 +87,7 @@ export interface ReadyNetwork {
   /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
   /** The level of each of the site's bots, by owner address in lower case. See `botLevelOf`. */
-  readonly bots?: Readonly<Record<string, "easy" | "medium" | "hard">>;
+  readonly bots?: BotRoster;
 }
 
 /** The response to `GET /network` from a local network whose site is still starting. */
@@ -96,7 +99,8 @@ export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
 export type Network = StartingNetwork | ReadyNetwork;
 
 /** Returns the largest wager that a site offers, in wei. It is 0 if the operator has turned wagers off. */
-export const maxWager = (network: Network): bigint => (allowsWager(network, network.stake) ? BigInt(network.stake) : 0n);
+export const maxWager = (network: Network): bigint =>
+  allowsWager(network, network.stake) ? BigInt(network.stake) : 0n;
 
 /** Returns false if `stake`, in wei, is above 0 and the site's operator has turned wagers off. */
 export const allowsWager = (network: Network, stake: bigint | string): boolean =>

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
-import { Bot } from "../../../devnet/traffic/bots";
+import { ScriptedPlayer } from "../../../devnet/traffic/scriptedPlayer";
 import type { MatchmakingTicket } from "../../../protocol/api/lobby";
 import { serverAt } from "../../../sdk/command/studio";
 import { ask } from "../../../sdk/site/server";
@@ -82,7 +82,7 @@ describe("A player in trouble", () => {
   it("finishes a game while the web server is gone [SEAT-2]", async () => {
     const site = serverAt(local.webApp.url);
     const [free] = tablesOffered(await ask(site, "/games/tic-tac-toe"), 2, { max: 0n, fast: 0n });
-    const [bots, sitting] = [[] as Bot[], [] as Promise<void>[]];
+    const [bots, sitting] = [[] as ScriptedPlayer[], [] as Promise<void>[]];
     while (bots.length < 2) {
       let seated = (): void => undefined;
       sitting.push(new Promise((resolve) => (seated = resolve)));
@@ -90,7 +90,7 @@ describe("A player in trouble", () => {
         if (url.endsWith("/rollup/seats")) seated();
         return site.fetcher(url, init);
       };
-      bots.push(new Bot({ ...site, fetcher }, 300));
+      bots.push(new ScriptedPlayer({ ...site, fetcher }, 300));
     }
     const ticket = { ...(free as MatchmakingTicket), room: bots[0]?.address };
     const games = Promise.all(bots.map((bot) => bot.play(ticket, AbortSignal.timeout(60_000))));
@@ -112,13 +112,11 @@ describe("A player in trouble", () => {
     await button(first, "Show recovery phrase").click();
     await first.locator(".word-list").waitFor();
     await device.goto("/play/tic-tac-toe");
-    await boardOf(device).getByRole("button").first().waitFor();
     await button(device, "Sign in").click();
     await button(device, "Use my recovery phrase").click();
     await device
       .getByLabel("Your recovery phrase")
       .fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
-    await device.locator("iframe").first().waitFor({ state: "detached" });
     await button(device, "Restore account").click();
     await device.getByRole("link", { name: "Return to game" }).click();
     await button(device, "Continue on this device").click();
@@ -150,6 +148,7 @@ describe("A player in trouble", () => {
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");
+    await ada.page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(ada.page)
       .getByRole("button", { name: /: theirs$/ })
@@ -157,7 +156,8 @@ describe("A player in trouble", () => {
     // The tap lands on the greeting, which is over the whole board.
     const tapped = ada.page.waitForFunction(() => {
       const { x = 0, y = 0 } = document.querySelector(".table-board")?.getBoundingClientRect() ?? {};
-      return y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
+      const isLive = location.pathname.startsWith("/table/") && !document.body.innerText.includes("Practice");
+      return isLive && y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
     });
     await pressAsPlayer(bob.page, "Play now", false);
     expect(await (await tapped).jsonValue()).to.equal("greeting");
