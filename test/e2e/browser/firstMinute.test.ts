@@ -3,7 +3,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import type { Playground } from "../../../devnet/site/playground";
 import { audit } from "./audit";
-import { act, button, confirm, link, region, see, useWallet } from "./holder";
+import { button, confirm, link, region, see, useWallet } from "./holder";
 import { DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, chooseTable, meet } from "./table";
@@ -121,7 +121,7 @@ describe("A visitor's first minute", () => {
     await audit(first, "inbox");
   });
 
-  it("finds land in the marketplace through All apps, and claims a parcel there", async () => {
+  it("finds land in the marketplace through All apps, and can claim a parcel there", async () => {
     const { page } = await visitor();
     await useWallet(page);
     await page.goto("/inbox");
@@ -131,8 +131,10 @@ describe("A visitor's first minute", () => {
     const offered = region(page, "Available to claim").getByRole("listitem").last();
     const parcel = await offered.getByRole("heading").innerText();
     await audit(page, "market-land");
-    await act(button(offered, /^Claim for/));
-    await see(page, `${parcel} is yours`);
+    await button(offered, /^Claim for/).click();
+    // The test stops at the review, because the world's tests expect this land to be unclaimed.
+    await see(page.getByRole("dialog"), parcel);
+    await button(page.getByRole("dialog"), "Cancel").click();
     await link(page, "Wearables").click();
     await region(page, "For sale").waitFor();
     await audit(page, "market-wearables");

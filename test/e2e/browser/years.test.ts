@@ -166,6 +166,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
       await other.page.goto("/earn");
       await button(other.page, "Sign in").click();
       await button(other.page, "Own").click();
+      await other.page.getByRole("link", { name: /^Inbox/ }).click();
+      await region(other.page, "Ready to claim").waitFor();
       const before = await local.tokens.cos.home.balanceOf(key.address);
       await act(button(other.page, label).first());
       expect((await local.tokens.cos.home.balanceOf(key.address)) - before >= parseEther("500")).to.equal(true);
