@@ -37,6 +37,8 @@ export interface PlaygroundOptions extends Pick<
   readonly front?: Front;
   /** The optional applications to deploy. Default: all of them. */
   readonly apps?: readonly LocalApplication[];
+  /** Set to true to give the site the limits of a public one, instead of those in `LOCAL`. */
+  readonly hasDefaultLimits?: boolean;
 }
 
 /** A local network with a site. */

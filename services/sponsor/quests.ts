@@ -11,6 +11,7 @@ import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
 import { lacking, sumOf, type Counted } from "./questGames";
+import { RewardGas } from "./rewardGas";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
@@ -53,9 +54,11 @@ type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly
 export class Quests {
   private readonly mutex = new Mutex();
   private readonly quests: ReadCache<Quest | undefined>;
+  private readonly gas: RewardGas;
 
   constructor(private readonly deps: SponsorDeps) {
     this.quests = new ReadCache(QUEST_CACHE_MS, deps.clock);
+    this.gas = new RewardGas(deps);
   }
 
   /**
@@ -202,7 +205,9 @@ export class Quests {
     // Schedule the retry first, so that a claim that throws does not block the others.
     const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
-    if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
+    if (await this.hasClaimed(player, signal)) return this.finish(player, signal);
+    if (this.termsIfRunning(await this.questOf(quest, signal).catch(orRevert)) === undefined)
+      return this.update(player, { batch: 0n });
     for (const { opening, proof } of counted) {
       const call = { to: config.quests, data: proof, maxGas: MAX_GAS.record };
       const sent = await account.send(`record ${opening} ${owner}`, call, signal);
@@ -215,18 +220,20 @@ export class Quests {
       { to: config.quests, data, maxGas: MAX_GAS.claim },
       signal,
     );
-    if (succeeded(sent)) log.info(player, "quest claimed");
-    else if (typeof sent !== "string") await this.update(player, { batch: 0n });
+    if (typeof sent === "string") return;
+    if (!succeeded(sent)) return this.update(player, { batch: 0n });
+    log.info(player, "quest claimed");
+    await this.finish(player, signal);
   }
 
-  /** Returns a quest's terms if the player can still claim it. */
-  private async open(player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
-    const terms = this.termsIfRunning(await this.questOf(player.quest, signal).catch(orRevert));
-    return terms && !(await this.hasClaimed(player, signal)) ? terms : undefined;
+  /** Gives a player the gas to use a reward that has been claimed. Until that is done, the quest stays due. */
+  private async finish(player: Player, signal: AbortSignal): Promise<void> {
+    if (await this.gas.give(player.quest, player.owner, signal)) await this.update(player, { batch: 0n });
   }
 
   /**
-   * Does the same as `open` for a request, with as few chain reads as possible. `claim` checks again before it pays.
+   * Returns a quest's terms if the player can still claim it, with as few chain reads as possible. `claim` checks again
+   * before it pays.
    */
   private async openFor(client: Requester, player: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
     const chain = this.deps.account.forVisitor(client);

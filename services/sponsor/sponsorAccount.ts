@@ -67,6 +67,11 @@ export class SponsorAccount {
     return this.spareOf(await this.balance(signal));
   }
 
+  /** Returns another account's balance in wei, from a single RPC endpoint. The result is unverified. */
+  balanceOf(address: string, signal: AbortSignal): Promise<bigint> {
+    return this.access.balance(address, signal);
+  }
+
   /** Returns the cost in wei of an amount of gas at the current gas price. */
   async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
     return gas * (await this.cache.get("price", async () => (await this.deps.txManager.prices(signal)).gas));

@@ -1,6 +1,7 @@
+import { setImmediate } from "node:timers/promises";
 import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, ZeroAddress, ZeroHash, id as hashOf, parseEther, toQuantity } from "ethers";
+import { Signature, Wallet, ZeroAddress, ZeroHash, id as hashOf, keccak256, parseEther, toQuantity } from "ethers";
 import { ethers, network } from "hardhat";
 import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
@@ -19,6 +20,10 @@ import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
 import { spend } from "../../web/src/chain/spend";
 import { connectAccount, transact, type Action, type ConnectedAccount } from "../../web/src/chain/transact";
+import { keyWallet } from "../../web/src/chain/keyWallet";
+import { requireOwnKey } from "../../web/src/chain/ownKey";
+import type { Funder } from "../../web/src/chain/shortfall";
+import { prepareWallet } from "../../web/src/chain/wallet";
 import { codeOf } from "../support/failures";
 import { parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
@@ -228,9 +233,9 @@ describe("A holder, by the pages' code", () => {
 
   it("does not send again while it is unknown whether the wallet did, and learns it from the nonce", async () => {
     const action = await node();
-    scene.script.wallet = async (method, params) => {
+    scene.script.wallet = async (method, [request]) => {
       if (method !== SEND) return;
-      await scene.key.request({ method, params });
+      await scene.key.request({ method, params: [request] });
       throw new Error("disconnected");
     };
     expect([await codeOf(transact(user, action)), await codeOf(transact(user, action))]).to.deep.equal([
@@ -281,8 +286,103 @@ describe("A holder, by the pages' code", () => {
     const pooled = [{ from: user.address, nonce: await ethers.provider.getTransactionCount(user.address) }];
     scene.script.chain = (method) => (method === "eth_getTransactionByHash" ? pooled.pop() : undefined);
     expect(await codeOf(transact(user, await node()))).to.equal("WALLET_CANCELLED");
-    // No endpoint has seen this one, so it may have another nonce.
-    expect(await codeOf(transact(user, await node()))).to.equal("REPLACED");
+  });
+
+  describe("whose wallet sends privately, behind a transaction that uses the presumed nonce", () => {
+    /** Sends an action, and returns it with its unpublished transaction once the journal has found the other one. */
+    async function displace() {
+      const { wallet } = scene;
+      let raw = "";
+      scene.script.wallet = async (method, [request]) => {
+        if (method !== SEND) return;
+        const { to, data, value, gas } = request as Record<"to" | "data" | "value" | "gas", string>;
+        await wallet.sendTransaction({ to: user.address });
+        raw = await wallet.signTransaction(await wallet.populateTransaction({ to, data, value, gasLimit: gas }));
+        return keccak256(raw);
+      };
+      const outcome = codeOf(transact(user, await node()));
+      while (!user.journal.entries().some((entry) => "displacedAt" in entry)) {
+        await setImmediate();
+        await user.journal.poll(scene.site, user.journal.entries()[0]?.id ?? "");
+      }
+      return { outcome, raw };
+    }
+
+    it("keeps waiting, and is told that its own transaction was mined", async () => {
+      const { outcome, raw } = await displace();
+      await network.provider.send("eth_sendRawTransaction", [raw]);
+      expect(await outcome).to.equal("done");
+    });
+
+    it("stops waiting after ten minutes, without being told that it failed", async () => {
+      const { outcome } = await displace();
+      await time.increase(601);
+      expect(await outcome).to.equal("REPLACED");
+    });
+  });
+
+  it("has an unknown chain added, however its wallet reports that, but is not asked again after declining", async () => {
+    for (const [error, code] of [
+      [{ code: -32_603, data: { originalError: { code: 4902 } } }, "done"],
+      [new Error("Chaîne non prise en charge"), "done"],
+      [{ code: -32_601, message: "no such method" }, "done"],
+      [undefined, "done"],
+      [{ code: 4001 }, "DECLINED"],
+    ] as const) {
+      for (const switchesOnAdding of [true, false]) {
+        let [isAdded, isThere] = [false, false];
+        scene.script.wallet = (method) => {
+          if (method === "eth_chainId" && !isThere) return "0x1";
+          if (method === "wallet_addEthereumChain") return ([isAdded, isThere] = [true, switchesOnAdding]);
+          if (method !== "wallet_switchEthereumChain") return undefined;
+          if (!isAdded && error !== undefined) throw error;
+          return (isThere = isAdded);
+        };
+        expect([await codeOf(prepareWallet(user, scene.site.home)), isAdded]).to.deep.equal([code, code === "done"]);
+      }
+    }
+  });
+
+  it("proves that it has a key before its first deposit, because a smart wallet may have no code yet", async () => {
+    const [own, owner] = [Wallet.createRandom(), Wallet.createRandom()];
+    const check = (sign: (signature: (key: typeof own) => Promise<string>) => Promise<string>) => {
+      const request: ConnectedAccount["wallet"]["request"] = async ({ method, params = [] }) => {
+        if (method !== SIGN) return walletOf(own.address).request({ method, params });
+        return sign(async ({ address, privateKey }) => {
+          const wallet = keyWallet(scene.site, { address, unlock: async () => privateKey });
+          return `${await wallet.request({ method, params })}`;
+        });
+      };
+      return codeOf(requireOwnKey({ ...user, address: own.address, wallet: { request } }));
+    };
+    expect([
+      await check((by) => by(own)),
+      await check(async (by) => Signature.from(await by(own)).compactSerialized),
+      await check((by) => by(owner)),
+      await check(async (by) => `${await by(owner)}${"6492".repeat(16)}`),
+    ]).to.deep.equal(["done", "done", "NO_KEY", "NO_KEY"]);
+  });
+
+  it("continues an action once a shortfall of its amount, its tokens or its gas has been covered", async () => {
+    const [validator = ""] = await home.validatorRegistry.operators();
+    const covered: string[] = [];
+    const fund: Funder = async ({ token, amount, isForFees }) => {
+      covered.push(isForFees ? "fees" : token.symbol);
+      if (token.address === ZeroAddress) return setBalance(user.address, isForFees ? 2n * amount + 10n ** 16n : amount);
+      await home.token.cos.connect(await signerAs({ getAddress: async () => FRIEND })).transfer(user.address, amount);
+    };
+    await home.token.cos.connect(scene.wallet).transfer(FRIEND, await cos());
+    for (const action of [
+      async () => transact({ ...user, fund }, await node()),
+      () => spend({ ...user, fund }, delegation(scene.site, validator, THOUSAND)),
+    ]) {
+      await setBalance(user.address, 0n);
+      expect((await action()).state).to.equal("done");
+    }
+    expect([covered, scene.prompts]).to.deep.equal([
+      ["BNB", "fees", "COS", "fees"],
+      [SEND, SIGN, SEND],
+    ]);
   });
 
   it("pays no higher gas price than it has reviewed, with a key that has no window", async () => {
@@ -379,11 +479,15 @@ describe("A holder, by the pages' code", () => {
     expect(await nativeBalance()).to.be.below(parseEther("0.001"));
   });
 
-  it("does not believe an endpoint that it has not sent a guest's signed transaction", async () => {
+  it("sends a signed transaction again after an endpoint's error, which does not prove that it was not sent", async () => {
     const action = await node();
     scene.script.chain = fail("eth_sendRawTransaction", new Error("nonce too low"));
-    expect(await codeOf(transact(user, action))).to.equal("WALLET_FAILED");
+    expect(await codeOf(transact(user, action))).to.equal("PENDING");
     expect(await codeOf(transact(user, action))).to.equal("STILL_OPEN");
+    delete scene.script.chain;
+    const { journal } = connectAccount(scene.site, user, user.store, user.review);
+    const poll = async () => (await journal.poll(scene.site, journal.entries()[0]?.id ?? ""))?.state;
+    expect([await poll(), await poll()], "after a reload").to.deep.equal(["sent", "done"]);
   });
 
   it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {

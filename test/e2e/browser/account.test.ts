@@ -50,10 +50,25 @@ describe("An account", () => {
     await page.goto("/play/tic-tac-toe");
     await button(page, "Invite a friend").click();
     await button(page, "Use my passkey").click();
+    // The account has no history, so it looks the same as one from a passkey that returned another secret.
+    await see(page, "A passkey can produce a different key on another device");
+    await audit(page, "unused-account");
+    await button(page, "Continue with this account").click();
     await page.locator("[data-invitation]").waitFor();
     expect(await accountOf(page)).to.equal(account);
     const [only, ...others] = await passkeys();
     expect([only?.slice(0, 13), others]).to.deep.equal([`Player ${account.slice(0, 6)}`, []]);
+  });
+
+  it("is not created in a browser that blocks site data, where the pages still load", async () => {
+    const deny = `for (const name of ["localStorage", "sessionStorage", "indexedDB"])
+      Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } })`;
+    const { page, passkeys } = await someone("prf", deny);
+    await button(page, "Create account").click();
+    await see(page, "This browser does not let the site save data");
+    expect(await passkeys()).to.deep.equal([]);
+    await page.goto("/earn");
+    await page.getByLabel("COS to stake").waitFor();
   });
 
   it("has a passkey that shows its PRF only when it is used", async () => {
@@ -138,6 +153,7 @@ describe("An account", () => {
     await button(other.page, "Use my recovery phrase").click();
     await other.page.getByLabel("Your recovery phrase").fill(`${words.replaceAll(" ", "  ").toUpperCase()} `);
     await button(other.page, "Restore account").click();
+    await button(other.page, "Continue with this account").click();
     expect(await accountOf(other.page)).to.equal(await accountOf(page));
   });
 

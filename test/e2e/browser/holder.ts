@@ -44,9 +44,9 @@ export async function act(target: Locator): Promise<void> {
 export const link = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole("link", { name, exact: true });
 
-/** Returns the row of a balance on the wallet's page. */
+/** Returns the list of tokens and items in one place on the wallet's page. */
 export const balance = (page: Page, title: string): Locator =>
-  page.getByRole("list", { name: "Balances" }).locator("li", { hasText: title });
+  page.getByRole("list", { name: "Balances" }).locator("> li", { hasText: title });
 
 /** Opens a tab, and a page in it. */
 export async function open(page: Page, tab: "Earn" | "Wallet", below?: string): Promise<void> {

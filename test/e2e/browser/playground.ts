@@ -3,6 +3,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { buildArtifacts } from "../../../deploy/contracts";
 import { presentArtifacts } from "../../../deploy/build/packedArtifacts";
+import { LOCAL_APPLICATIONS } from "../../../devnet/applications";
 import { compileContracts } from "../../../devnet/compileContracts";
 import { startPlayground, type Playground } from "../../../devnet/site/playground";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -14,6 +15,12 @@ const POLL_MS = 900;
 
 /** Warnings and errors of each process that are printed after a failed test. */
 const LAST_WARNINGS = 8;
+
+const OPTIONS = {
+  artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
+  onProgress: (line: string) => console.log(`    ${line}`),
+  pollMs: POLL_MS,
+};
 
 const directory = temporaryFolder("browser-");
 /** The network of this process. Test files share it, because starting one takes longer than most of them do. */
@@ -40,12 +47,18 @@ export function playgroundForTimeTravel({ mustBeIntact = false } = {}): Promise<
 
 async function replace(previous: Promise<Playground> | undefined): Promise<Playground> {
   await (await previous)?.stop();
+  return startPlayground({ ...OPTIONS, directory, challengeSeconds: CHALLENGE_SECONDS });
+}
+
+/**
+ * Starts a separate network whose site has the limits and the challenge period of a public one, with only the named
+ * applications. The caller has to stop it.
+ */
+export function startPublicPlayground(names: readonly string[]): Promise<Playground> {
   return startPlayground({
-    directory,
-    artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
-    onProgress: (line) => console.log(`    ${line}`),
-    challengeSeconds: CHALLENGE_SECONDS,
-    pollMs: POLL_MS,
+    ...{ ...OPTIONS, directory: temporaryFolder("browser-public-") },
+    ...{ hasDefaultLimits: true, challengeSeconds: 7 * 86_400 },
+    apps: LOCAL_APPLICATIONS.filter(({ name }) => names.includes(name)),
   });
 }
 

@@ -168,7 +168,8 @@ describe("A holder with an installed wallet", () => {
     await wallet.emit("accountsChanged");
     await see(page, "You have nothing staked");
     await button(page, LOCK).click();
-    await see(page, "Insufficient balance on Home. You have 0 BNB and need 1 BNB more.");
+    await see(page.getByRole("dialog"), "You have 0 BNB on Home and need 1 BNB more.");
+    await button(page, "Cancel").click();
     wallet.key = key;
     await wallet.emit("accountsChanged");
     await position(page, "Cellular node").waitFor();
@@ -362,15 +363,8 @@ describe("A holder with an installed wallet", () => {
     );
     await chooseTable(own, "tic-tac-toe");
     await button(own, "Play now").click();
-    // The news that coins are missing arrives in the midst of a click.
-    const pressed = own
-      .getByRole("link", { name: "Add funds" })
-      .hover()
-      .then(() => own.mouse.down());
-    await own.route("**/rollup/games", (route) => pressed.then(() => route.continue()));
-    await Promise.all([button(own, "Create account").click(), pressed]);
-    await region(own, "Play online").getByRole("alert").waitFor();
-    await own.mouse.up();
+    await button(own, "Create account").click();
+    await own.getByRole("dialog").getByRole("link", { name: "Add funds" }).click();
     await own.getByRole("img", { name: "Your address as a QR code" }).waitFor();
     await expectAccessible(own);
     await button(own, "Second").click();
@@ -386,12 +380,14 @@ describe("A holder with an installed wallet", () => {
     await own.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await own.getByLabel("Amount").fill("0.1");
     await pay(button(own, /^Send/));
-    await see(own, "This transaction may have been sent.");
+    await see(own, /^(Done: Send 0\.1 BNB|Send 0\.1 BNB to \S+: confirmed\.)/);
     expect(await own.getByLabel("Amount").inputValue()).to.equal("");
     await items;
     await open(own, "Wallet");
     for (const place of ["On Home", "Game balance"])
-      await balance(own, place).getByText("2 × Item #1 (game").waitFor(SLOW);
+      await balance(own, place)
+        .getByText(/Item #1 \(game \d+\)× 2$/)
+        .waitFor(SLOW);
     await own.goto("/account");
     await act(button(own, "Second"));
     await context.unrouteAll({ behavior: "ignoreErrors" });
@@ -399,7 +395,9 @@ describe("A holder with an installed wallet", () => {
     await open(page, "Wallet");
     await see(balance(page, "Game balance"), /^2 BNB/);
     for (const place of ["On Home", "Game balance"])
-      await balance(page, place).getByText("2 × Item #1 (game").waitFor(SLOW);
+      await balance(page, place)
+        .getByText(/Item #1 \(game \d+\)× 2$/)
+        .waitFor(SLOW);
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {

@@ -94,7 +94,12 @@ describe("An item", () => {
       await see(page, "The recipient cannot receive items.");
 
       await open(page, "Wallet");
-      await whileWatching(page, balance(page, "On Remote").getByText("2 × Item #2").waitFor(SLOW));
+      await whileWatching(
+        page,
+        balance(page, "On Remote")
+          .getByText(/Item #2.*× 2$/)
+          .waitFor(SLOW),
+      );
       await sendAcross(await fill(page, "Remote", "Home", "2"));
       await whileWatching(page, button(page, /^Reclaim 1 × Item/).waitFor(SLOW));
       await audit(page, "items-wallet");
@@ -104,7 +109,12 @@ describe("An item", () => {
       await picture(page, "items-message");
       await page.goto("/wallet");
       await act(button(page, /^Reclaim 1 × Item/));
-      await whileWatching(page, balance(page, "On Home").getByText("5 × Item #2").waitFor(SLOW));
+      await whileWatching(
+        page,
+        balance(page, "On Home")
+          .getByText(/Item #2.*× 5$/)
+          .waitFor(SLOW),
+      );
       expect(await network.home.deployment.games?.assets.balanceOf(holder, id)).to.equal(5n);
       await leave();
     } finally {

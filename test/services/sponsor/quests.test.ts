@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
-import { Budget } from "../../../services/sponsor/budget";
+import { Budget, EVERYBODY } from "../../../services/sponsor/budget";
 import { Quests } from "../../../services/sponsor/quests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
@@ -43,8 +43,9 @@ describe("The sponsor's quests on PostgreSQL", () => {
       };
       return sendOnce(deps as unknown as SendDeps, key, call, signal);
     };
-    const view = async (_abi: unknown, to: string, name: string) => {
-      if (name === "hasClaimed") return false;
+    const view = async (_abi: unknown, to: string, name: string, args: readonly unknown[]) => {
+      if (name === "hasClaimed") return succeeded && world.sent.includes(`quest ${args.join(" ")}`);
+      if (name === "depositPrice") return GWEI;
       if (to === BROKEN) throw new Error("malformed answer");
       return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
     };
@@ -55,14 +56,17 @@ describe("The sponsor's quests on PostgreSQL", () => {
       ...{ phase: "running", opening: BigInt(leaf), lifeSeconds: 1_000 * leaf, game: { gameId: 1n } },
       players: [{ owner: ownerOf(Math.floor(leaf / 100)) }],
     });
+    /** Only players from number 50 on have no BNB. */
+    const balanceOf = async (owner: string) => (Number(owner.slice(-2)) < 50 ? 10n ** 18n : 0n);
+    const budget = new Budget(
+      db,
+      { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
+      clock,
+    );
     const quests = new Quests({
       ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
-      budget: new Budget(
-        db,
-        { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
-        clock,
-      ),
-      account: { send, view, forVisitor, costOf: async (gas: bigint) => gas * GWEI },
+      budget,
+      account: { send, view, forVisitor, balanceOf, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);
     const sit = (leaf: number, client = `${leaf}`) =>
@@ -83,7 +87,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
       });
     };
     const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
-    return { world, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
+    return { world, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
 
   it("hold an address's limit against requests at once", async () => {
@@ -124,6 +128,20 @@ describe("The sponsor's quests on PostgreSQL", () => {
     for (const player of [1, 2, 3, 4, 5]) await win(player);
     await step().then(step);
     expect(claims()).to.deep.equal([5]);
+  });
+
+  it("give gas for the reward once, only to a player without any, and the next day if the budget is spent", async () => {
+    const { world, budget, win, step, claims } = scene((key) => (key.startsWith("reward") ? 21_000n : 100_000n));
+    const given = () => world.sent.filter((key) => key.startsWith("reward")).map((key) => Number(key.slice(-2)));
+    await win(1).then(() => win(50));
+    await budget.spend("quests", EVERYBODY, await budget.left("quests"));
+    await step();
+    expect([claims().sort(), given()]).to.deep.equal([[1, 50], []]);
+    for (const spent of [800_002n * GWEI, 0n]) {
+      world.now += DAY_MS;
+      await step();
+      expect([given(), await budget.spent("quests")]).to.deep.equal([[50], spent]);
+    }
   });
 
   it("send no call that burns gas", async () => {

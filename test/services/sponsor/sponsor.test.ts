@@ -9,6 +9,8 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
 import { nameConsent } from "../../../protocol/apps/people/nameClaims";
 import { nodeOf } from "../../../protocol/apps/people/names";
+import { withGasMargin } from "../../../protocol/gasMargin";
+import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { RESERVE_GAS } from "../../../relayer/app/checks/balanceCheck";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
@@ -256,6 +258,19 @@ describe("The sponsor", () => {
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
     await until(async () => (await assets.balanceOf(ada.signer.address, item)) === 1n);
     expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
+
+    // The player has never had BNB on layer 1, and deposits the reward with the gas that came with it.
+    await until(async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n);
+    const given = await ethers.provider.getBalance(ada.signer.address);
+    const player = await ethers.getImpersonatedSigner(ada.signer.address);
+    const gasPrice = BigInt(await ethers.provider.send("eth_gasPrice"));
+    const approval = await (await assets.connect(player).setApprovalForAll(vault, true, { gasPrice })).wait();
+    const value = PRICE_MARGIN * (await rollup.depositPrice());
+    const deposit = [item, 1, player, ada.account.index] as const;
+    const gasLimit = withGasMargin(await vault.connect(player).depositItems.estimateGas(...deposit, { value }));
+    expect((approval?.fee ?? 0n) + value + gasLimit * gasPrice).to.be.below(given);
+    await vault.connect(player).depositItems(...deposit, { value, gasLimit, gasPrice });
+    expect(await assets.balanceOf(player, item)).to.equal(0n);
   });
 
   it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce [SPONSOR-2]", async () => {

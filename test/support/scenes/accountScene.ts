@@ -112,6 +112,7 @@ export function accountScene({ deploymentFile, gateway }: Awaited<ReturnType<typ
     reviews,
     site,
     key,
+    wallet: KEY.connect(ethers.provider),
     prompts,
     user: connectAccount(site, { address: KEY.address, wallet: { ...key, request } }, memoryTextStore(), review),
   };

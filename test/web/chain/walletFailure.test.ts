@@ -13,10 +13,6 @@ describe("A wallet's error", () => {
       { message: "用户取消了操作" },
     ],
     WALLET_BUSY: [{ code: -32_002, message: "Request already pending for origin. Please wait." }],
-    CHAIN_NOT_ADDED: [
-      { code: -32_603, data: { originalError: { code: 4902 } } },
-      { code: -32_603, message: 'Unrecognized chain ID "0x61".' },
-    ],
     // After each of these the transaction may be in a pool.
     WALLET_FAILED: [
       undefined,

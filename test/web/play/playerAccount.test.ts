@@ -29,7 +29,7 @@ import { connectAccount } from "../../../web/src/chain/transact";
 import { cashOut, forceOut } from "../../../web/src/features/wallet/exits";
 import { inTransit } from "../../../web/src/features/wallet/inTransit";
 import { assetsOnLayer2 } from "../../../web/src/features/wallet/layer2Assets";
-import { failureOf } from "../../support/failures";
+import { codeOf, failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -59,6 +59,8 @@ interface Script {
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
   isUnavailable?: boolean;
+  /** Makes submissions fail, either before they reach the sequencer or after it has executed them. */
+  drops?: "requests" | "responses" | undefined;
   /** Answers about a running table that are lost. */
   losses?: number;
   /** Wei that the vault keeps for the receiver. */
@@ -101,6 +103,10 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
       return Response.json(leaves.find(({ index }) => pathname === `/api/leaves/${index}`) ?? { rows: leaves });
     }
     if (script.isUnavailable === true) throw new TypeError("no answer");
+    // Unlike a lost connection, a response that cannot be read is not worth repeating at once.
+    const isDropped = script.drops !== undefined && pathname === "/rollup/transactions";
+    if (isDropped && script.drops === "responses") await fetch(url, init);
+    if (isDropped) return Response.json({});
     const response = await fetch(url, init);
     if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--)
       throw new TypeError("lost");
@@ -324,6 +330,22 @@ describe("A guest of the pages", () => {
       expect(await isPaid()).to.deep.equal([false]);
     }));
 
+  for (const drops of ["requests", "responses"] as const) {
+    it(`pays exactly once, and finds that out after a reload, if ${drops} to submit a transfer are lost`, () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = { drops };
+        const { user } = accountAt(scene, script);
+        const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
+        const pay = () => codeOf(coins!.send(user, walletOf(1).address, STAKE));
+        expect([await pay(), await pay()]).to.deep.equal(["PENDING", "STILL_OPEN"]);
+        script.drops = undefined;
+        const { journal } = connectAccount(user.site, user, user.store, user.review);
+        expect(await journal.poll(user.site, journal.entries()[0]?.id ?? "")).to.include({ state: "done" });
+        expect(await pay()).to.equal("done");
+        expect((await assetsOnLayer2(user.site, user.address)).rows[0]?.amount).to.equal(FUNDS - 2n * STAKE);
+      }));
+  }
+
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], denies: true };
@@ -331,6 +353,7 @@ describe("A guest of the pages", () => {
       const error = await cashOut(user, nativeToken, FUNDS, user.address).catch((thrown: unknown) => thrown);
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
+      expect(user.journal.entries()[0]).to.include({ state: "sent", isForced: true });
     }));
 
   it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>

@@ -3,6 +3,7 @@ import { calendarFile } from "../../../web/src/account/calendar";
 import {
   amountText,
   amountTextUp,
+  balanceText,
   exactAmount,
   exactText,
   formatDecimal,
@@ -21,6 +22,12 @@ describe("A holder's amount", () => {
     }
     for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"])
       expect(parseAmount(half, COS), half).to.equal(5n * 10n ** 17n);
+  });
+
+  it("is shown as a balance without the wei that opens an account", () => {
+    const texts = [1n, 10n ** 10n + 1n, 10n ** 18n + 1n].map((amount) => balanceText(amount, COS));
+    expect(texts).to.deep.equal(["0 COS", "0.00000001 COS", "1 COS"]);
+    expect(balanceText(1n, { symbol: "Sword", decimals: 0, isItem: true })).to.equal("1 × Sword");
   });
 
   it("is rounded down or up for display, and is shown as 0 only if it is zero", () => {

@@ -6,7 +6,7 @@ import { t } from "../ui/language";
 import { Age, Row, Section } from "../ui/parts";
 import { amountText, dayText } from "../ui/text";
 import { ActionForm } from "../chain/useAction";
-import { accountsOf, l2Account, unitOf } from "../chain/layer2";
+import { accountsOf, sendOnLayer2, unitOf } from "../chain/layer2";
 import type { AccountProps } from "./AccountFrame";
 import { store } from "./owner";
 
@@ -30,7 +30,7 @@ export function Devices({ user }: AccountProps) {
         {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {
           const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
           const revoke = async (): Promise<string> => {
-            await (await l2Account(user, account)).revokeKey(key);
+            await sendOnLayer2(user, { label: t("Revoke"), account }, (client) => client.revokeKey(key));
             return t("Key revoked");
           };
           return (

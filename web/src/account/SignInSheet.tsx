@@ -7,7 +7,7 @@ import { requireNetwork } from "../chain/networkState";
 import { TextArea, TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm, Failure, useAction } from "../chain/useAction";
-import { signInByPasskey, signInByWords } from "./owner";
+import { restoreByWords, signInByPasskey, signInByWords } from "./owner";
 import { askPasskey, createPasskey, hasPasskeys } from "./passkey";
 import { remember, remembered, type Remembered } from "./remembered";
 import { WalletPicker } from "./wallets/WalletPicker";
@@ -77,7 +77,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
 function KnownWords() {
   const words = useSignal("");
   return (
-    <ActionForm look="primary" label={t("Restore account")} action={() => signInByWords(words.value)}>
+    <ActionForm look="primary" label={t("Restore account")} action={() => restoreByWords(words.value)}>
       <TextArea label={t("Your recovery phrase")} value={words} />
     </ActionForm>
   );

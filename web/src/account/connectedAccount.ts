@@ -2,6 +2,7 @@ import { computed, effect } from "@preact/signals";
 import { getAddress } from "ethers";
 import { currentSite } from "../chain/currentSite";
 import { UserFacingError } from "../ui/userFacingError";
+import { withFunder } from "../chain/shortfall";
 import type { Site } from "../chain/site";
 import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";
@@ -15,7 +16,9 @@ import { t } from "../ui/language";
 export const connectedAccount = computed(() => {
   const [site, account] = [currentSite.value, remembered.value];
   if (site === undefined || account === undefined) return undefined;
-  return connectAccount(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review);
+  return withFunder(
+    connectAccount(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review),
+  );
 });
 
 /**

@@ -6,6 +6,7 @@ import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";
 import { forget, remember, type Remembered } from "./remembered";
+import { requireStorage } from "./requireStorage";
 import { t } from "../ui/language";
 
 /** How long after signing in with a passkey its key can be used once without another prompt. */
@@ -18,17 +19,26 @@ const fresh = new Map<string, string>();
 
 const nameOfWords = (address: string): string => `recovery-words:${address}`;
 
-export async function signInByPasskey({ passkey, prfOutput, rename }: PasskeySecret): Promise<void> {
+export async function signInByPasskey({ passkey, prfOutput, isChosen, rename }: PasskeySecret): Promise<void> {
   const words = await wordsOfPasskey(prfOutput);
   const address = await addressOf(words);
+  // Ask before renaming the passkey, because its name may be the only record of the account that the user expects.
+  if (isChosen) await (await import("./UnusedAccount")).confirmIfUnused(address, "passkey");
   rename(t("Player {address}", { address: shortHex(address) }));
   fresh.set(address, words);
   setTimeout(() => fresh.delete(address), FRESH_MS);
   remember({ address, passkey });
 }
 
+/** Like `signInByWords`, for a phrase that the user entered. It warns first if the account has never been used. */
+export async function restoreByWords(words: string): Promise<void> {
+  await (await import("./UnusedAccount")).confirmIfUnused(await addressOf(words), "phrase");
+  await signInByWords(words);
+}
+
 /** Signs in with a recovery phrase and stores it in this browser. Throws `BAD_WORDS` if the phrase is invalid. */
 export async function signInByWords(words: string): Promise<void> {
+  requireStorage();
   const address = await addressOf(words);
   // Request persistent storage so that the browser does not evict the phrase. It may prompt, so do not await it.
   void navigator.storage?.persist?.();

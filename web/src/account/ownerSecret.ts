@@ -1,9 +1,7 @@
-import { Signature } from "ethers";
-import { UserFacingError } from "../ui/userFacingError";
 import { keyWallet } from "../chain/keyWallet";
+import { signWithOwnKey } from "../chain/ownKey";
 import type { ConnectedAccount } from "../chain/transact";
 import { signTyped, type TypedData } from "../chain/wallet";
-import { t } from "../ui/language";
 
 /** Gives access to an account owner's secrets for the duration of one action. Each method may prompt the user. */
 export interface OwnerSecret {
@@ -20,17 +18,9 @@ export interface OwnerSecret {
  * deterministic (RFC 6979), so they can serve as key material.
  */
 export function walletSecret(user: ConnectedAccount): OwnerSecret {
-  const sign = async (data: TypedData): Promise<Signature> => {
-    const signature = await signTyped(user, user.site.home, data);
-    if (/^0x\w{128,130}$/.test(signature)) return Signature.from(signature);
-    throw new UserFacingError(
-      "NO_KEY",
-      t("Smart contract accounts cannot use this feature. Sign in with a passkey or a regular wallet."),
-    );
-  };
   return {
-    material: async (data) => (await sign(data)).compactSerialized,
-    sign: async (data) => (await sign(data)).serialized,
+    material: async (data) => (await signWithOwnKey(user, data)).compactSerialized,
+    sign: async (data) => (await signWithOwnKey(user, data)).serialized,
   };
 }
 

@@ -1,10 +1,13 @@
 import { PASSKEY_INPUT } from "../../../sdk/keys/recoveryWords";
 import type { Passkey } from "./remembered";
+import { requireStorage } from "./requireStorage";
 
 /** A passkey and the 32-byte output of its pseudo-random function (the `prf` extension of WebAuthn Level 3). */
 export interface PasskeySecret {
   readonly passkey: Passkey;
   readonly prfOutput: Uint8Array;
+  /** True if the user chose the passkey among their existing ones, and so expects an existing account. */
+  readonly isChosen: boolean;
   /** Renames the passkey in the browser's list of passkeys, if the browser supports that. */
   rename(name: string): void;
 }
@@ -36,6 +39,7 @@ export const hasPasskeys = (): boolean =>
  * @throws `NotAllowedError` if the user declines.
  */
 export async function createPasskey(rpId: string): Promise<PasskeySecret | undefined> {
+  requireStorage();
   if (untried === undefined) {
     const made = (await navigator.credentials.create({
       publicKey: {
@@ -63,6 +67,7 @@ export async function createPasskey(rpId: string): Promise<PasskeySecret | undef
  * @throws `NotAllowedError` if the user declines or has no passkey.
  */
 export async function askPasskey(rpId: string, credential?: string): Promise<PasskeySecret | undefined> {
+  requireStorage();
   const allowed = credential === undefined ? [] : [{ type: "public-key" as const, id: decode(credential) }];
   const used = (await navigator.credentials.get({
     publicKey: {
@@ -86,7 +91,7 @@ export async function askPasskey(rpId: string, credential?: string): Promise<Pas
     const details = { rpId, userId, name, displayName: name };
     (PublicKeyCredential as Signals).signalCurrentUserDetails?.(details).catch(() => undefined);
   };
-  return { passkey: { credential: encode(used.rawId), rpId }, prfOutput, rename };
+  return { passkey: { credential: encode(used.rawId), rpId }, prfOutput, isChosen: credential === undefined, rename };
 }
 
 const random = (bytes: number): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Array(bytes));

@@ -3,7 +3,6 @@ import type { TableSettings } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { ensureToken } from "../../../sdk/site/clientToken";
 import { apiOf } from "../../../sdk/site/siteL2";
-import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
@@ -47,8 +46,8 @@ function ownerOf(account: Remembered): Owner {
 
 /**
  * Prepares the user to play at a table. It prompts them to sign in if necessary, and to confirm the wager if the table
- * has one. Rejects with `CANCELLED` if the user cancels or `signal` has aborted, and with `UNDERFUNDED`, before
- * anything is signed, if the balance is too low.
+ * has one. Rejects with `CANCELLED` if the user cancels or `signal` has aborted. If the balance is too low, it first
+ * offers a deposit (see `fundWager`).
  */
 export async function becomePlayer(settings: TableSettings, signal: AbortSignal): Promise<PlayerAccount> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
@@ -62,10 +61,7 @@ export async function becomePlayer(settings: TableSettings, signal: AbortSignal)
     api.games(),
     knownPlayer({ stake }),
   ]);
-  if (held < stake) {
-    if (!ready.isTestnet) throw new ServerError("UNDERFUNDED");
-    await requestFunds(server, owner.address);
-  }
+  if (held < stake) await (await import("./wagerFunds")).fundWager(owner.address, stake);
   const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(settings.gameId));
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);

@@ -1,5 +1,6 @@
-import { createStore, del, get, set, update } from "idb-keyval";
+import { createStore, del, get, set, update, type UseStore } from "idb-keyval";
 import type { KeyStore } from "../../../sdk/site/playerAccount";
+import { noStorage } from "./requireStorage";
 
 const WRAPPING_KEY = "wrapping-key";
 
@@ -11,7 +12,7 @@ interface Sealed {
 /**
  * Stores secrets in IndexedDB, encrypted with a key that scripts can use but not export. This does not protect against
  * someone who copies the browser profile, because the profile contains the key. Values that can no longer be decrypted
- * are treated as missing.
+ * are treated as missing. If the browser denies access to IndexedDB, reading and writing throw `NO_STORAGE`.
  */
 export class ProtectedStore implements KeyStore {
   /**
@@ -19,7 +20,14 @@ export class ProtectedStore implements KeyStore {
    * become unreadable when the page is closed.
    */
   private unsavedKey: CryptoKey | undefined;
-  private readonly store = createStore("cos-gamenet", "secrets");
+  private readonly database = createStore("cos-gamenet", "secrets");
+  private readonly store: UseStore = async (mode, use) => {
+    try {
+      return await this.database(mode, use);
+    } catch (cause) {
+      throw noStorage(cause);
+    }
+  };
 
   async get(name: string): Promise<string | undefined> {
     const sealed = await get<Sealed>(name, this.store);

@@ -2,6 +2,7 @@ import { render } from "preact";
 import { t } from "../ui/language";
 import { App } from "./App";
 import { followSite } from "../chain/changes";
+import { installFunder } from "../chain/shortfall";
 import { installApps } from "../chain/webApps";
 import { APPS } from "./apps";
 
@@ -16,6 +17,9 @@ function obstacle(): string | undefined {
 }
 
 installApps(APPS);
+installFunder(async (user, shortfall) =>
+  (await import("../features/wallet/funding/FundingSheet")).fund(user, shortfall),
+);
 const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];
 if (problem === undefined) void followSite();
 render(

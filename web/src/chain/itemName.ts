@@ -48,6 +48,7 @@ export const itemUnit = async (site: ItemSite, id: bigint): Promise<Unit> => ({
   symbol: await itemName(site, id),
   decimals: 0,
   isItem: true,
+  itemId: id,
 });
 
 function nameById(id: bigint): string {

@@ -1,5 +1,6 @@
+import { ask } from "../../../sdk/site/server";
 import { isSameAddress } from "../ui/text";
-import { isContract, type Chain } from "./chain";
+import { isContract, timeOf, type Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
 import {
   askedOf,
@@ -21,6 +22,18 @@ const RETAINED_ENTRIES = 50;
  * RPC endpoint can differ by a few blocks.
  */
 const POLLS_UNTIL_MISSING = 5;
+/**
+ * How long a transaction that no node has seen stays pending after another one used its presumed nonce. A wallet that
+ * sends through a private relay hides its earlier transactions too, so the presumed nonce can be too low.
+ */
+const PRIVATE_SECONDS = 600;
+/** Age after which the tab that signed a layer 2 transaction has stopped submitting it. */
+const SUBMITTING_MS = 90_000;
+/** The sequencer's rejections after which the same transaction can still be accepted. */
+const TEMPORARY = ["BUSY", "RATE_LIMITED", "L1_UNAVAILABLE"];
+
+/** The `chainId` of journal entries for layer 2. */
+export const LAYER_2 = 0;
 
 /** The part of `localStorage` that is used here. */
 export interface TextStore {
@@ -28,22 +41,20 @@ export interface TextStore {
   setItem(key: string, value: string): void;
 }
 
-/** A journal entry for a transaction that a wallet was asked to send. */
-export interface Entry extends Asked {
+/** A journal entry for a transaction on a chain or on layer 2. */
+export interface Entry extends Partial<Asked> {
   readonly id: string;
   readonly label: string;
   readonly chainId: number;
-  /** The transaction's nonce. It is only a guess until `isSeen` is set, because wallets choose nonces themselves. */
-  readonly nonce: number;
-  /** True once the chain's RPC endpoint has returned the transaction. */
-  readonly isSeen?: true;
-  /** The latest block number before the request was sent to the wallet. */
-  readonly block: number;
   /** When the entry was created, in Unix milliseconds. */
   readonly at: number;
+  /** The signed transaction in hex, if the app has it. It is sent again until its outcome is known. */
+  readonly signed?: string;
+  /** True if the sponsor is forcing this layer 2 transaction through layer 1, so a rejection is not its outcome. */
+  readonly isForced?: boolean;
   /**
    * The transaction's status. These states need explanation:
-   * - `asked`: the wallet has not returned a hash yet.
+   * - `asked`: the wallet has not returned a hash yet, or the sequencer has not responded yet.
    * - `proposed`: a contract account returned its own internal hash, and is waiting for its owners to approve.
    * - `cancelled`: the nonce was used by an empty transfer to the account itself, which is how wallets cancel.
    * - `replaced`: the nonce was used by a different or unidentified transaction.
@@ -53,15 +64,33 @@ export interface Entry extends Asked {
   readonly logs?: readonly ReceiptLog[];
 }
 
+/** A journal entry for a transaction that a wallet was asked to send on a chain. */
+export interface ChainEntry extends Omit<Entry, keyof Asked>, Asked {
+  /** The transaction's nonce. It is only a guess until `isSeen` is set, because wallets choose nonces themselves. */
+  readonly nonce: number;
+  /** True once the app has signed the transaction itself, or the chain's RPC endpoint has returned it. */
+  readonly isSeen?: true;
+  /** The latest block number before the request was sent to the wallet. */
+  readonly block: number;
+  /** The chain's time, in Unix seconds, when another transaction was found to have used the guessed nonce. */
+  readonly displacedAt?: number;
+}
+
+const isOnChain = (entry: Entry): entry is ChainEntry => entry.chainId !== LAYER_2;
+
 export const isOpen = ({ state }: Entry): boolean => ["asked", "sent", "proposed"].includes(state);
 
 /**
  * The history of the transactions that an account has sent from this browser, newest first. It is shared by all tabs
  * and persists after they close.
+ *
+ * One rule applies on both layers: an entry is written before its transaction can leave the browser, and only a
+ * response about that transaction or its nonce ends it. A timeout never does.
  */
 export class Journal {
   private readonly key: string;
   private readonly misses = new Map<string, number>();
+  private readonly unanswered = new Map<string, number>();
 
   constructor(
     private readonly store: TextStore,
@@ -79,13 +108,13 @@ export class Journal {
    * Throws `STILL_OPEN` if the account has a pending transaction on the chain. A multisig proposal can be pending for
    * days, so it blocks only an identical transaction.
    */
-  requireFree(chainId: number, { digest }: Asked): void {
+  requireFree(chainId: number, { digest }: Partial<Asked> = {}): void {
     const open = this.entries().find(
       (each) => isOpen(each) && each.chainId === chainId && (each.state !== "proposed" || each.digest === digest),
     );
     if (open === undefined) return;
     const sentence =
-      open.state === "asked"
+      open.state === "asked" && chainId !== LAYER_2
         ? t(
             "Your wallet has not responded to “{label}”. Check its activity. If it sent nothing, select “Stop waiting”.",
             {
@@ -100,12 +129,12 @@ export class Journal {
    * Adds a transaction to the journal before it is sent to the wallet. Throws `STILL_OPEN` if a pending transaction
    * blocks it.
    */
-  begin(transaction: Omit<Entry, "id" | "at" | "state">): Entry {
+  begin(transaction: Omit<ChainEntry, "id" | "at" | "state">): ChainEntry {
     this.requireFree(transaction.chainId, transaction);
     return this.put({ ...transaction, id: crypto.randomUUID(), at: Date.now(), state: "asked" });
   }
 
-  put(entry: Entry): Entry {
+  put<Kind extends Entry>(entry: Kind): Kind {
     const all = [entry, ...this.entries().filter(({ id }) => id !== entry.id)].sort((a, b) => b.at - a.at);
     this.write(all.filter((each, index) => index < RETAINED_ENTRIES || isOpen(each)));
     return entry;
@@ -120,13 +149,38 @@ export class Journal {
     const find = (): Entry | undefined => this.entries().find((each) => each.id === id);
     const entry = find();
     if (entry === undefined || !isOpen(entry)) return entry;
-    const change = await this.changeOf(site, site.chain(entry.chainId), entry);
+    const change = await (isOnChain(entry)
+      ? this.changeOf(site, site.chain(entry.chainId), entry)
+      : this.l2ChangeOf(site, entry));
     const now = find();
     // Another tab may have changed it meanwhile.
     return change === undefined || now?.state !== entry.state ? now : this.put({ ...entry, ...change });
   }
 
-  private async changeOf(site: Site, chain: Chain, entry: Entry): Promise<Partial<Entry> | undefined> {
+  /** Returns true on the first of every few polls in which a signed transaction was not found. */
+  private isResendDue({ id }: Entry): boolean {
+    const polls = this.unanswered.get(id) ?? 0;
+    this.unanswered.set(id, polls + 1);
+    return polls % POLLS_UNTIL_MISSING === 0;
+  }
+
+  private async l2ChangeOf({ server }: Site, entry: Entry): Promise<Partial<Entry> | undefined> {
+    type Result = { readonly status?: string; readonly error?: string } | undefined;
+    let result = await ask<Result>(server, `/rollup/transactions/${entry.hash}`).catch(() => undefined);
+    const isLeft = entry.state === "sent" || Date.now() > entry.at + SUBMITTING_MS;
+    if (result === undefined && isLeft && this.isResendDue(entry))
+      [result] = (
+        await ask<{ results: Result[] }>(server, "/rollup/transactions", { transactions: [entry.signed] })
+      ).results;
+    if (result?.status !== undefined) return { state: result.status === "rolledBack" ? "replaced" : "done" };
+    const error = result?.error;
+    if (error === undefined || TEMPORARY.includes(error) || (entry.isForced && error !== "NONCE_USED"))
+      return undefined;
+    // This is not proof of a failure: the sequencer also rejects a transaction that it executed and no longer remembers.
+    return { state: "replaced" };
+  }
+
+  private async changeOf(site: Site, chain: Chain, entry: ChainEntry): Promise<Partial<ChainEntry> | undefined> {
     const [{ rpc }, { address }, { id, hash }] = [chain, this, entry];
     const [count, known, receipt, hasNoKey] = await Promise.all([
       rpc("eth_getTransactionCount", address, "latest"),
@@ -141,6 +195,10 @@ export class Journal {
     if (known !== null)
       return isSameAddress(known.from, address) ? { nonce: Number(known.nonce), isSeen: true } : undefined;
     const isMissing = hasNoKey ? hash !== undefined : Number(count) > entry.nonce;
+    if (!isMissing && entry.signed !== undefined && this.isResendDue(entry))
+      await rpc("eth_sendRawTransaction", entry.signed).catch(() => undefined);
+    if (entry.displacedAt !== undefined && !entry.isSeen && !isMissing)
+      return (await timeOf(chain)) > entry.displacedAt + PRIVATE_SECONDS ? { state: "replaced" } : undefined;
     const misses = isMissing ? (this.misses.get(id) ?? 0) + 1 : 0;
     this.misses.set(id, misses);
     if (misses < POLLS_UNTIL_MISSING && entry.state !== "proposed") return undefined;
@@ -149,14 +207,19 @@ export class Journal {
     return executed === undefined ? { state: "proposed" } : { state: "sent", hash: executed };
   }
 
-  private async replacementOf(chain: Chain, { nonce, isSeen, block, digest }: Entry): Promise<Partial<Entry>> {
+  private async replacementOf(chain: Chain, entry: ChainEntry): Promise<Partial<ChainEntry>> {
+    const { id, nonce, isSeen, block, digest, displacedAt } = entry;
     // The lookup can fail, because a full block may exceed the server's response size limit.
     const found = await userOfNonce(chain, this.address, nonce, block).catch(() => undefined);
+    if (found && askedOf(found.to ?? "", found.input, BigInt(found.value)).digest === digest)
+      return { state: "sent", hash: found.hash };
+    if (!isSeen) {
+      this.misses.delete(id);
+      return { nonce: nonce + 1, displacedAt: displacedAt ?? Number(await timeOf(chain)) };
+    }
     if (found === undefined) return { state: "replaced" };
-    const { hash, to, input, value } = found;
-    if (askedOf(to ?? "", input, BigInt(value)).digest === digest) return { state: "sent", hash };
-    const isEmpty = isSameAddress(to, this.address) && input === "0x" && BigInt(value) === 0n;
-    return { state: isEmpty && isSeen ? "cancelled" : "replaced", hash };
+    const isEmpty = isSameAddress(found.to, this.address) && found.input === "0x" && BigInt(found.value) === 0n;
+    return { state: isEmpty ? "cancelled" : "replaced", hash: found.hash };
   }
 
   private write(entries: readonly Entry[]): void {

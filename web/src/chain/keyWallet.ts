@@ -12,7 +12,7 @@ import type { Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
-import type { TypedData, Wallet } from "./wallet";
+import type { OnSigned, TypedData, Wallet } from "./wallet";
 import { t } from "../ui/language";
 
 /**
@@ -56,7 +56,7 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
         }
         case "eth_sendTransaction": {
           const request = params[0] as Request & { readonly chainId: string };
-          return send(site.chain(Number(request.chainId)), owner, request);
+          return send(site.chain(Number(request.chainId)), owner, request, params[1] as OnSigned | undefined);
         }
         default:
           throw new UserFacingError("UNSUPPORTED", t("This account does not support that action."));
@@ -73,6 +73,7 @@ async function send(
   { rpc, chainId }: Chain,
   owner: Owner,
   { to, data, value, gas, gasPrice }: Request,
+  onSigned: OnSigned | undefined,
 ): Promise<string> {
   const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
@@ -92,7 +93,9 @@ async function send(
     value,
   });
   transaction.signature = await sign(owner, transaction.unsignedHash);
-  await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
+  const [hash, signed] = [transaction.hash as string, transaction.serialized];
+  onSigned?.({ hash, signed, nonce: transaction.nonce });
+  await rpc("eth_sendRawTransaction", signed).catch((cause: unknown) => {
     // After a timeout, polling the hash reveals the outcome. Even after a rejection, the endpoint can still broadcast
     // it.
     if (!(cause instanceof RpcError)) return;
@@ -102,7 +105,7 @@ async function send(
         message: cause.message.slice(0, 200),
       },
     );
-    throw new UserFacingError("WALLET_FAILED", sentence, { cause });
+    throw new UserFacingError("PENDING", sentence, { cause });
   });
-  return transaction.hash as string;
+  return hash;
 }

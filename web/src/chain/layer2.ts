@@ -1,4 +1,4 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, hexlify, keccak256 } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
@@ -10,14 +10,14 @@ import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { apiOf, venueOf } from "../../../sdk/site/siteL2";
 import { Contract, isContract } from "./chain";
 import type { Found } from "./events";
-import { UserFacingError } from "../ui/userFacingError";
-import { Journal } from "./journal";
+import { UserFacingError, isPending } from "../ui/userFacingError";
+import { Journal, LAYER_2, type Entry } from "./journal";
+import { requireOwnKey, signWithOwnKey } from "./ownKey";
 import { Reverted } from "./reverted";
 import { nativeTokenOf, type Site, type Token } from "./site";
 import { balanceOf, spend } from "./spend";
-import { amountText, amountTextUp, durationText, exactText, type Unit } from "../ui/text";
-import { requireFunds, type ConnectedAccount } from "./transact";
-import { signTyped } from "./wallet";
+import { amountText, amountTextUp, durationText, exactText, withoutDust, type Unit } from "../ui/text";
+import { requireBalance, requireFunds, type ConnectedAccount } from "./transact";
 import { t } from "../ui/language";
 
 export type Balance = LeafNamed<"Balance">;
@@ -59,12 +59,6 @@ export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefi
 export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
 
 /**
- * Cached L2 account clients, keyed by connected account and then by account index. They are reused because each one
- * tracks the signed transactions that got no response.
- */
-const clients = new WeakMap<ConnectedAccount, Map<number, L2Account>>();
-
-/**
  * Returns the L2 signer for the connected account. Throws if the account is a contract, which cannot sign on layer 2.
  */
 export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
@@ -73,18 +67,100 @@ export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
   return walletSigner(
     {
       getAddress: async () => address,
-      signTypedData: (domain, types, message) => signTyped(user, site.home, { domain, types, message }),
+      signTypedData: async (domain, types, message) =>
+        (await signWithOwnKey(user, { domain, types, message })).serialized,
     },
     venueOf(site.network),
   );
 }
 
-/** Returns the client for one of the connected account's L2 accounts. The client signs with the user's wallet. */
-export async function l2Account(user: ConnectedAccount, index: number): Promise<L2Account> {
-  const known = clients.get(user) ?? new Map<number, L2Account>();
-  const client = known.get(index) ?? new L2Account(sequencerOf(user.site), index, await l2Signer(user));
-  clients.set(user, known.set(index, client));
+/** A client for one L2 account, which reports each transaction before it submits it. */
+interface Client {
+  readonly account: L2Account;
+  onSubmit?: (signed: Uint8Array) => void;
+}
+
+/**
+ * Cached clients, keyed by an owner's journal and then by account index. They are reused because each one remembers the
+ * nonces that it has signed.
+ */
+const clients = new WeakMap<Journal, Map<number, Client>>();
+
+async function newClient(user: ConnectedAccount, index: number): Promise<Client> {
+  const api = sequencerOf(user.site);
+  const submit = api.submit.bind(api);
+  const client: Client = { account: new L2Account(api, index, await l2Signer(user)) };
+  api.submit = async (transactions, ...rest) => {
+    for (const signed of transactions) client.onSubmit?.(signed);
+    return submit(transactions, ...rest);
+  };
   return client;
+}
+
+interface L2Action {
+  /** Describes the transaction in the list of pending transactions. */
+  readonly label: string;
+  /** Leaf index of the connected account's L2 account that sends the transaction. */
+  readonly account: number;
+  /** Asks for a signed transaction that the sequencer did not accept to be forced. Resolves to true if it will be. */
+  readonly force?: (signed: string) => Promise<boolean>;
+}
+
+/**
+ * Sends one layer 2 transaction that the user's wallet signs, and records it in the journal. If the sequencer does not
+ * answer, the journal keeps sending the same bytes, also after a reload, and blocks other transactions meanwhile.
+ * @throws UserFacingError `PENDING` or `FORCED` if the outcome is not known yet, or `STILL_OPEN` if that of an earlier
+ *   transaction is not. Any other error means that the transaction was not executed.
+ */
+export async function sendOnLayer2<Result>(
+  user: ConnectedAccount,
+  { label, account, force }: L2Action,
+  send: (client: L2Account) => Promise<Result>,
+): Promise<Result> {
+  const { journal } = user;
+  journal.requireFree(LAYER_2);
+  const known = clients.get(journal) ?? new Map<number, Client>();
+  const client = known.get(account) ?? (await newClient(user, account));
+  clients.set(journal, known.set(account, client));
+  let entry: (Entry & { readonly signed: string }) | undefined;
+  client.onSubmit = (bytes) => {
+    const [hash, signed] = [keccak256(bytes), hexlify(bytes)];
+    entry ??= journal.put({ id: hash, label, chainId: LAYER_2, at: Date.now(), state: "asked", hash, signed });
+  };
+  try {
+    const result = await send(client.account);
+    if (entry !== undefined) journal.put({ ...entry, state: "done" });
+    return result;
+  } catch (cause) {
+    if (entry === undefined) throw cause;
+    const isForced = (await force?.(entry.signed)) ?? false;
+    // A used nonce is not a clear rejection, because an earlier attempt of this transaction may have used it.
+    if (
+      !isForced &&
+      cause instanceof SdkError &&
+      cause.code === "L2_REJECTED" &&
+      cause.context.error !== "NONCE_USED"
+    ) {
+      journal.forget(entry.id);
+      throw cause;
+    }
+    journal.put({ ...entry, state: "sent", isForced });
+    // The journal tracks the transaction from here on, so this client would never learn its outcome.
+    known.delete(account);
+    throw isForced
+      ? new UserFacingError(
+          "FORCED",
+          t(
+            "The game server did not confirm your withdrawal, so this site is sending it on-chain instead. This takes longer.",
+          ),
+          { cause },
+        )
+      : new UserFacingError(
+          "PENDING",
+          t("The game server has not confirmed this yet. It is listed as pending, so do not send it again."),
+          { cause },
+        );
+  }
 }
 
 /** Throws `NOT_A_RECEIVER` if the account is a contract, because contracts cannot sign on layer 2. */
@@ -122,14 +198,18 @@ export async function deposit(
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
-  requireFunds(held, amount, token, site.home.name);
+  // Offering a withdrawal to cover a deposit would only move the same funds back and forth.
+  requireBalance(held, amount, token, site.home.name);
+  if (to === address) await requireOwnKey(user);
   const [first] = accounts;
+  const label = t("Deposit {what}", { what: amountText(amount, token) });
+  const open = async (account: number): Promise<number> => {
+    const opening = { label: t("Open a {symbol} balance", { symbol: token.symbol }), account };
+    return (await sendOnLayer2(user, opening, (client) => client.openBalance(asset))).leaves[0] as number;
+  };
   // A deposit that does not specify an existing balance would open a second account.
   const balance =
-    balancesIn(accounts, asset)[0]?.index ??
-    (first === undefined || to !== address
-      ? 0
-      : ((await (await l2Account(user, first.index)).openBalance(asset)).leaves[0] as number));
+    balancesIn(accounts, asset)[0]?.index ?? (first === undefined || to !== address ? 0 : await open(first.index));
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
@@ -138,15 +218,36 @@ export async function deposit(
     when: t("In about a minute. Withdrawing later can take up to {site}.", { site: challengeText(site) }),
     fee: t("up to {amount}", { amount: amountTextUp(fee, nativeTokenOf(site.home)) }),
   };
-  const entry = await spend(user, {
-    token,
-    amount,
-    call,
-    terms,
-    label: t("Deposit {what}", { what: amountText(amount, token) }),
-  });
+  const entry = await spend(user, { token, amount, call, terms, label });
   // Add it to the receiver's journal too, so that the receiver's page shows the deposit as pending.
   if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
+}
+
+/**
+ * Like `requireFunds`, for the game balance. It resolves to the connected account's largest balance once that covers
+ * `amount`, because a wager or a purchase is paid from a single balance.
+ */
+export async function requireL2Funds(
+  user: ConnectedAccount,
+  token: Token,
+  amount: bigint,
+  verb?: string,
+): Promise<Balance | undefined> {
+  const largest = async () => balancesIn(await accountsOf(user.site, user.address), token.asset)[0];
+  const balance = await largest();
+  if (balance !== undefined && balance.amount >= amount) return balance;
+  await requireFunds({ token, amount, held: balance?.amount ?? 0n, isLayer2: true, verb }, user.fund);
+  return largest();
+}
+
+/** Splits an amount across balances, in their order. The parts add up to less if the balances do. */
+export function partsOf(balances: readonly Balance[], amount: bigint): readonly Balance[] {
+  let left = amount;
+  return balances.flatMap((balance) => {
+    const part = balance.amount < left ? balance.amount : left;
+    left -= part;
+    return part === 0n ? [] : [{ ...balance, amount: part }];
+  });
 }
 
 /**
@@ -159,28 +260,13 @@ export async function takeFrom(
   amount: bigint,
 ): Promise<readonly Balance[]> {
   const balances = balancesIn(await accountsOf(site, address), token.asset);
-  requireFunds(totalOf(balances), amount, token, t("Layer 2"));
-  let left = amount;
-  return balances.flatMap((balance) => {
-    const part = balance.amount < left ? balance.amount : left;
-    left -= part;
-    return part === 0n ? [] : [{ ...balance, amount: part }];
-  });
+  requireBalance(totalOf(balances), amount, token, t("Layer 2"));
+  return partsOf(balances, amount);
 }
 
 /**
- * Converts an error to `MAYBE_SENT` if its transaction was signed and not explicitly rejected. The sequencer may have
- * received the transaction even though no response arrived.
- */
-export function asMaybeSent(cause: unknown): unknown {
-  if (!(cause instanceof SdkError) || cause.code === "L2_REJECTED" || cause.context.hash === undefined) return cause;
-  const sentence = t("This transaction may have been sent. Check your balance before you send it again.");
-  return new UserFacingError("MAYBE_SENT", sentence, { cause });
-}
-
-/**
- * Sends an amount as several transactions, one per balance. If a later one fails, it throws `PARTLY_SENT` with the
- * amount already sent, so that the user does not send it again.
+ * Sends an amount as several transactions, one per balance. If it stops after some of them, it throws `PARTLY_SENT`
+ * with the amount that is left, so that the user does not send the others again.
  */
 export async function inParts(
   parts: readonly Balance[],
@@ -189,15 +275,14 @@ export async function inParts(
 ): Promise<void> {
   for (const [count, part] of parts.entries()) {
     await send(part).catch((cause: unknown) => {
-      const error = asMaybeSent(cause);
-      if (count === 0 || error !== cause) throw error;
-      const sent = amountText(totalOf(parts.slice(0, count)), unit);
+      const unsent = parts.slice(isPending(cause) ? count + 1 : count);
+      if (withoutDust(totalOf(unsent), unit) === 0n && isPending(cause)) throw cause;
+      if (unsent.length === parts.length) throw cause;
+      const left = amountText(totalOf(unsent), unit);
       throw new UserFacingError(
         "PARTLY_SENT",
-        t("{sent} was sent, but the rest failed. Check your balance.", { sent }),
-        {
-          cause,
-        },
+        t("Only a part was sent. {left} is still in your game balance.", { left }),
+        { cause },
       );
     });
   }

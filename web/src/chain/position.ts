@@ -5,11 +5,11 @@ export interface Amount extends Unit {
   readonly amount: bigint;
 }
 
-export const amountOf = (amount: bigint, { symbol, decimals, isItem }: Unit): Amount => ({
+export const amountOf = (amount: bigint, { symbol, decimals, isItem, itemId }: Unit): Amount => ({
   amount,
   symbol,
   decimals,
-  ...(isItem && { isItem }),
+  ...(isItem && { isItem, itemId }),
 });
 
 /** Assets of an account that are locked, in transit, or waiting to be claimed. */

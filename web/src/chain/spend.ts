@@ -8,7 +8,8 @@ import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
 import { nativeTokenOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
-import { requireFunds, reviewSteps, transact, type Action, type ConnectedAccount } from "./transact";
+import type { Funder } from "./shortfall";
+import { requireFunds, requireGas, reviewSteps, transact, type Action, type ConnectedAccount } from "./transact";
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
 
@@ -19,6 +20,8 @@ const PERMIT_SECONDS = 3_600n;
  * estimated before the allowance exists.
  */
 const SPENDING_GAS = 1_200_000n;
+/** A lower bound on the gas limit of an approval, or of a call with a permit. */
+const MIN_SPENDING_GAS = 190_000n;
 /** The EIP-712 domain versions to try for a permit, because most tokens do not expose their version. */
 const VERSIONS = ["1", "2"];
 const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
@@ -45,13 +48,15 @@ export function balanceOf(token: Token, account: string): Promise<bigint> {
 /**
  * Checks the sender's balances and simulates a call that spends tokens, ignoring a revert that may be due to a missing
  * allowance.
+ * @param fund Covers a balance that is too low. Omit it for a preview, which must not prompt the user.
  * @throws UserFacingError if a balance is too low or the call would revert for another reason.
  */
-export async function checkSpending(from: string, { token, amount, call }: Spending): Promise<void> {
-  const { chain } = token;
-  const [held, nativeHeld] = await Promise.all([balanceOf(token, from), getNativeBalance(chain, from)]);
-  requireFunds(held, amount, token, chain.name);
-  requireFunds(nativeHeld, call.value ?? 0n, nativeTokenOf(chain), chain.name, t("for the fee"));
+export async function checkSpending(from: string, spending: Spending, fund?: Funder): Promise<void> {
+  const { token, amount, call, verb } = spending;
+  const [{ chain }, { value: feeWei = 0n }] = [token, call];
+  await requireFunds({ token, amount, held: await balanceOf(token, from), feeWei, verb }, fund);
+  const held = await getNativeBalance(chain, from);
+  await requireFunds({ token: nativeTokenOf(chain), amount: feeWei, held, isForFees: true, verb }, fund);
   await simulate(chain, call, from).catch((error: unknown) => {
     // Older tokens report a missing allowance with a revert string instead of a custom error.
     const { code } = asReverted(error);
@@ -66,16 +71,18 @@ export async function checkSpending(from: string, { token, amount, call }: Spend
 export async function spend(user: ConnectedAccount, given: Spending): Promise<Entry> {
   const { token, amount, label, call, withPermit } = given;
   const spending = { ...given, terms: { leaves: exactText(amount, token), ...given.terms } };
-  await checkSpending(user.address, spending);
+  await checkSpending(user.address, spending, user.fund);
   const needsNone = token.address === ZeroAddress || token.address === call.to;
   if (needsNone || (await erc20(token).read("allowance", [user.address, call.to])) >= amount)
     return transact(user, spending);
 
-  const wei = SPENDING_GAS * BigInt(await token.chain.rpc("eth_gasPrice"));
+  const price = BigInt(await token.chain.rpc("eth_gasPrice"));
+  // Check for gas now, so that the user does not sign a permit that cannot be used.
+  await requireGas(user, token.chain, (call.value ?? 0n) + MIN_SPENDING_GAS * price, given.verb);
   const reviewed = await reviewSteps(user, {
     title: label,
     ...spending.terms,
-    gas: { wei, nativeToken: nativeTokenOf(token.chain) },
+    gas: { wei: SPENDING_GAS * price, nativeToken: nativeTokenOf(token.chain) },
   });
   const permit = withPermit && (await signPermit(user, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });

@@ -1,14 +1,15 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
-import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
-import { Journal, type Entry, type TextStore } from "./journal";
+import { UserFacingError, mayHaveGone, type UserFacingErrorCode } from "../ui/userFacingError";
+import { Journal, type ChainEntry, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
 import type { Review, Reviewer } from "../ui/review";
+import type { Funder, Need } from "./shortfall";
 import { nativeTokenOf, type Site } from "./site";
-import { amountText, amountTextUp, exactText, type Unit } from "../ui/text";
-import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
+import { amountTextUp, balanceText, exactText, type Unit } from "../ui/text";
+import { askWallet, prepareWallet, type OnSigned, type WalletAccount } from "./wallet";
 import { t } from "../ui/language";
 
 const POLL_MS = 700;
@@ -21,12 +22,16 @@ export interface ConnectedAccount extends WalletAccount {
   readonly store: TextStore;
   readonly journal: Journal;
   readonly review: Reviewer;
+  /** Covers the account's shortfalls. It is set only if a user is present to decide. See `withFunder`. */
+  readonly fund?: Funder | undefined;
 }
 
 /** A transaction, together with the label of the button that sends it. */
 export interface Action {
   readonly label: string;
   readonly call: Call;
+  /** See `Need.verb`. */
+  readonly verb?: string;
   /**
    * The details to show in the review, other than gas. By default, the review shows the call's value as the amount
    * sent.
@@ -43,21 +48,39 @@ export function connectAccount(
   return { ...account, site, store, review, journal: new Journal(store, site.network.id, account.address) };
 }
 
-/** Throws `TOO_LITTLE` unless `held` covers `needed`. */
-export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, purpose?: string): void {
-  if (held >= needed) return;
-  const [has, lacks] = [amountText(held, unit), amountTextUp(needed - held, unit)];
-  throw new UserFacingError(
-    "TOO_LITTLE",
-    purpose
-      ? t("Insufficient balance on {place}. You have {has} and need {lacks} more {purpose}.", {
-          has,
-          place,
-          lacks,
-          purpose,
-        })
-      : t("Insufficient balance on {place}. You have {has} and need {lacks} more.", { has, place, lacks }),
-  );
+function shortfallText(held: bigint, needed: bigint, unit: Unit, place: string): string {
+  const [has, lacks] = [balanceText(held, unit), amountTextUp(needed - held, unit)];
+  return t("You have {has} on {place} and need {lacks} more.", { has, place, lacks });
+}
+
+/**
+ * Throws `TOO_LITTLE` unless `held` covers `needed`. Use it only where moving funds cannot help, such as for items or
+ * for the amount of a withdrawal. Everywhere else, use `requireFunds`.
+ */
+export function requireBalance(held: bigint, needed: bigint, unit: Unit, place: string): void {
+  if (held < needed) throw new UserFacingError("TOO_LITTLE", shortfallText(held, needed, unit, place));
+}
+
+/**
+ * Resolves once an account has the funds that an action needs. If it has too few, `fund` offers to move or buy them.
+ * @throws UserFacingError `TOO_LITTLE` if there is no `fund`, or the errors of `Funder`.
+ */
+export async function requireFunds(need: Need, fund: Funder | undefined): Promise<void> {
+  const { held, amount, token, isLayer2 } = need;
+  if (held >= amount) return;
+  const message = shortfallText(held, amount, token, isLayer2 ? t("Layer 2") : token.chain.name);
+  if (fund === undefined) throw new UserFacingError("TOO_LITTLE", message);
+  await fund({ ...need, message });
+}
+
+/**
+ * Like `requireFunds`, for `wei` of a chain's native token that include gas. A contract account is not checked, because
+ * another account submits its transactions.
+ */
+export async function requireGas(user: ConnectedAccount, chain: Chain, wei: bigint, verb?: string): Promise<void> {
+  const [held, hasNoKey] = await Promise.all([getNativeBalance(chain, user.address), isContract(chain, user.address)]);
+  if (!hasNoKey)
+    await requireFunds({ token: nativeTokenOf(chain), amount: wei, held, isForFees: true, verb }, user.fund);
 }
 
 /**
@@ -77,17 +100,15 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
  * Simulates a transaction, asks the user to review it, sends it through the wallet, and waits until it has succeeded.
  * @throws UserFacingError if any of these steps fails.
  */
-export async function transact(user: ConnectedAccount, { label, call, terms }: Action): Promise<Entry> {
+export async function transact(user: ConnectedAccount, { label, call, terms, verb }: Action): Promise<Entry> {
   const { site, wallet, journal, address: from } = user;
   const { chainId, to, data, value = 0n } = call;
   const [chain, wanted] = [site.chain(chainId), askedOf(to, data, value)];
   const nativeToken = nativeTokenOf(chain);
   journal.requireFree(chainId, wanted);
-  const [held, hasNoKey] = await Promise.all([getNativeBalance(chain, from), isContract(chain, from)]);
-  requireFunds(held, value, nativeToken, chain.name);
+  await requireFunds({ token: nativeToken, amount: value, held: await getNativeBalance(chain, from), verb }, user.fund);
   const { gas, fee } = await gasOf(chain, call, from);
-  // A contract account needs no gas balance, because another account submits its transactions.
-  if (!hasNoKey) requireFunds(held, value + fee, nativeToken, chain.name, t("for gas"));
+  await requireGas(user, chain, value + fee, verb);
   const leaves = value === 0n ? undefined : exactText(value, nativeToken);
   await user.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
   await prepareWallet(user, chain);
@@ -99,20 +120,20 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
   const asked = journal.begin({ ...wanted, label, chainId, nonce: Number(count), block: Number(number) });
   // Including `chainId` makes the wallet reject the request if it has switched chains in the meantime.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
-  const priced = wallet.hasNoWindow ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
-  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch(
-    (error: UserFacingError): never => {
-      if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
-      throw error;
-    },
-  );
+  let known: ChainEntry = asked;
+  const onSigned: OnSigned = (signed) => (known = journal.put({ ...asked, ...signed, state: "sent", isSeen: true }));
+  const params = wallet.hasNoWindow ? [{ ...request, gasPrice: toQuantity(fee / gas) }, onSigned] : [request];
+  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", ...params).catch((error: unknown): never => {
+    if (!mayHaveGone(error)) journal.forget(asked.id);
+    throw error;
+  });
   if (!isHexString(hash, 32))
     throw new UserFacingError(
       "WALLET_FAILED",
       t("Your wallet did not return a transaction hash. Check its activity before you try again."),
     );
 
-  const entry = await outcomeOf(user, journal.put({ ...asked, state: "sent", hash }));
+  const entry = await outcomeOf(user, journal.put({ ...known, state: "sent", hash }));
   if (entry?.state === "done") return entry;
   if (entry?.state === "failed") throw await failureOf(chain, { ...call, gas }, from, entry);
   throw new UserFacingError(...(UNFINISHED[entry?.state ?? ""] ?? REPLACED));
@@ -124,7 +145,12 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
  */
 export async function reviewSteps(user: ConnectedAccount, terms: Review): Promise<ConnectedAccount> {
   await user.review(terms);
-  let left = terms.gas?.wei ?? 0n;
+  return withinGas(user, terms.gas?.wei ?? 0n);
+}
+
+/** Returns a copy of the connected account that skips reviews until their gas exceeds `wei`, which the user has seen. */
+export function withinGas(user: ConnectedAccount, wei: bigint): ConnectedAccount {
+  let left = wei;
   return { ...user, review: async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? user.review(step) : undefined) };
 }
 

@@ -1,6 +1,6 @@
 import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { UserFacingError, mayHaveGone } from "../ui/userFacingError";
+import { UserFacingError, isPending, mayHaveGone } from "../ui/userFacingError";
 import { explain } from "./explain";
 import { readAgain } from "./queries";
 import { lastDone } from "../ui/Toast";
@@ -26,7 +26,9 @@ export function useAction(): ActionState {
       const text = await action();
       if (text) lastDone.value = { text, path: location.pathname };
     } catch (error) {
-      if (!(error instanceof UserFacingError && error.code === "CANCELLED")) problem.value = await explain(error);
+      const isCancelled = error instanceof UserFacingError && error.code === "CANCELLED";
+      if (isPending(error)) lastDone.value = { text: error.message, path: location.pathname, isPending: true };
+      else if (!isCancelled) problem.value = await explain(error);
     }
     isBusy.value = false;
     running.value--;

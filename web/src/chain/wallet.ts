@@ -10,12 +10,19 @@ export interface Wallet {
   request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
   /**
    * True if the wallet has no confirmation window of its own. Such a wallet must be given the gas price that the user
-   * reviewed.
+   * reviewed. It also accepts an `OnSigned` function as the second parameter of `eth_sendTransaction`.
    */
   readonly hasNoWindow?: true;
   on?(event: string, listener: () => void): void;
   removeListener?(event: string, listener: () => void): void;
 }
+
+/** Receives a transaction after it is signed and before it is broadcast. `signed` is its serialized form, in hex. */
+export type OnSigned = (transaction: {
+  readonly hash: string;
+  readonly signed: string;
+  readonly nonce: number;
+}) => void;
 
 /** An account in a wallet. */
 export interface WalletAccount {
@@ -52,15 +59,7 @@ export async function askWallet<Result = string>(
  * selected.
  */
 export async function prepareWallet({ wallet, address }: WalletAccount, chain: Chain): Promise<void> {
-  const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === chain.chainId;
-  if (!(await isThere())) {
-    await switchChain(wallet, chain);
-    if (!(await isThere()))
-      throw new UserFacingError(
-        "OTHER_CHAIN",
-        t("Switch to {name} in your wallet and try again.", { name: chain.name }),
-      );
-  }
+  await switchChain(wallet, chain);
   const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
   if (selected === undefined) throw new UserFacingError(...LOCKED);
   if (!isSameAddress(selected, address)) {
@@ -68,21 +67,30 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   }
 }
 
+/** Errors after which another request would only annoy the user, or fail in the same way. */
+const FINAL_ERRORS: readonly string[] = ["DECLINED", "WALLET_LOCKED", "WALLET_BUSY", "NO_WALLET"];
+
+/**
+ * Asks a wallet to switch to a chain, then to add it, then to switch again, until it is on that chain. Only
+ * `eth_chainId` decides whether a request worked, because wallets report an unknown chain with many different codes,
+ * with translated text, or not at all.
+ */
 async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, walletRpc }: Chain): Promise<void> {
-  const chainId = toQuantity(id);
-  try {
-    await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
-  } catch (error) {
-    if ((error as UserFacingError).code !== "CHAIN_NOT_ADDED") throw error;
-    const nativeCurrency = { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 };
-    await askWallet(wallet, "wallet_addEthereumChain", {
-      chainId,
-      chainName: name,
-      nativeCurrency,
-      rpcUrls: [walletRpc],
+  const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === id;
+  const [chainId, nativeCurrency] = [toQuantity(id), { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 }];
+  const switching = ["wallet_switchEthereumChain", { chainId }] as const;
+  const adding = [
+    "wallet_addEthereumChain",
+    { chainId, chainName: name, nativeCurrency, rpcUrls: [walletRpc] },
+  ] as const;
+  for (const [method, parameter] of [switching, adding, switching]) {
+    if (await isThere()) return;
+    await askWallet(wallet, method, parameter).catch((error: UserFacingError) => {
+      if (FINAL_ERRORS.includes(error.code)) throw error;
     });
-    await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
   }
+  if (!(await isThere()))
+    throw new UserFacingError("OTHER_CHAIN", t("Switch to {name} in your wallet and try again.", { name }));
 }
 
 /** Converts a map from field names to Solidity types into the field list of an EIP-712 type. */

@@ -4,11 +4,10 @@ import { t } from "../ui/language";
 const DECLINED = ["DECLINED", t("You rejected the request in your wallet. Nothing was sent.")] as const;
 export const LOCKED = ["WALLET_LOCKED", t("Your wallet is locked. Unlock it and try again.")] as const;
 const UNSUPPORTED = ["UNSUPPORTED", t("Your wallet does not support this action.")] as const;
-const NOT_ADDED = ["CHAIN_NOT_ADDED", t("This network has not been added to your wallet.")] as const;
 const BUSY = ["WALLET_BUSY", t("Your wallet already has a pending request. Open it to continue.")] as const;
 
 /**
- * Maps the error codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers to a user-facing code and
+ * Maps the error codes of EIP-1193, EIP-1474, WalletConnect (5000) and ethers to a user-facing code and
  * message.
  */
 const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new Map<
@@ -20,7 +19,6 @@ const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new
   ["ACTION_REJECTED", DECLINED],
   ["4100", LOCKED],
   ["4200", UNSUPPORTED],
-  ["4902", NOT_ADDED],
   ["-32601", UNSUPPORTED],
 ]);
 
@@ -58,8 +56,7 @@ export function walletFailure(cause: unknown): UserFacingError {
   const known =
     layers.map(({ code }) => BY_CODE.get(String(code))).find(Boolean) ??
     (texts.some((text) => REJECTION.test(text)) ? DECLINED : undefined) ??
-    (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
-    (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
+    (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined);
   if (known !== undefined) return new UserFacingError(...known, { cause });
   const words = texts[0]?.slice(0, MAX_MESSAGE_LENGTH);
   const sentence =

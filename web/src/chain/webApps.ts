@@ -5,7 +5,7 @@ import type { IconName } from "../ui/icons";
 import type { Chain } from "./chain";
 import type { Found } from "./events";
 import type { Amount, Position } from "./position";
-import type { Site } from "./site";
+import type { Site, Token } from "./site";
 import type { ConnectedAccount } from "./transact";
 
 /**
@@ -102,7 +102,18 @@ export interface ItemRoute {
   readonly to: Chain;
 }
 
+/** An offer to buy a token with the home chain's native token. */
+export interface Purchase {
+  readonly costWei: bigint;
+  /** The smallest amount of the token that the purchase may yield. */
+  readonly minOut: bigint;
+  readonly warning?: string | undefined;
+  buy(user: ConnectedAccount): Promise<unknown>;
+}
+
 export interface WalletExtension {
+  /** Quotes the purchase of at least `amount` of a token, to cover a shortfall. Returns undefined if it is not for sale. */
+  readonly quotePurchase?: (site: Site, token: Token, amount: bigint) => Promise<Purchase | undefined>;
   /**
    * The funds that an account holds in the application. The wallet page shows them in a separate row and includes them
    * in the total.

@@ -16,9 +16,17 @@ const ROWS = {
 } as const satisfies Omit<Record<keyof Review, string>, "title" | "warning">;
 
 /** Opens the confirmation sheet that is shown before every payment. */
-export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Content terms={terms} confirm={done} />);
+export const review: Reviewer = (terms) =>
+  showSheet(terms.title, (done) => <ReviewContent terms={terms} label={t("Confirm")} confirm={done} />);
 
-function Content({ terms, confirm }: { readonly terms: Review; readonly confirm: () => void }) {
+interface ContentProps {
+  readonly terms: Review;
+  readonly label: string;
+  readonly confirm: () => void;
+}
+
+/** Shows the details of a payment, and the button that confirms it. */
+export function ReviewContent({ terms, label, confirm }: ContentProps) {
   const isArmed = useArmed();
   const texts = { ...terms, gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken) };
   const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);
@@ -34,7 +42,7 @@ function Content({ terms, confirm }: { readonly terms: Review; readonly confirm:
       </dl>
       {terms.warning && <p class="problem">{terms.warning}</p>}
       <button class="primary" disabled={!isArmed} onClick={confirm}>
-        {t("Confirm")}
+        {label}
       </button>
     </>
   );

@@ -3,8 +3,13 @@ import { t } from "./language";
 
 const SHOWN_MS = 8_000;
 
-/** The message for the last successful action, and the path of the page on which to show it as a toast. */
-export const lastDone = signal<{ readonly text: string; readonly path: string } | undefined>(undefined);
+/**
+ * The message for the last action that succeeded or is still pending, and the path of the page on which to show it as a
+ * toast.
+ */
+export const lastDone = signal<{ readonly text: string; readonly path: string; readonly isPending?: true } | undefined>(
+  undefined,
+);
 
 // This runs synchronously with each change. A component's effect would run only after the next frame, until which the
 // previous timer could still fire and remove a message that nobody has seen.
@@ -20,7 +25,7 @@ export function Toast({ path }: { readonly path: string }) {
     <div aria-live="polite">
       {done?.path === path && (
         <p key={done.text} class="toast">
-          {t("Done: {text}", { text: done.text })}
+          {done.isPending ? done.text : t("Done: {text}", { text: done.text })}
         </p>
       )}
     </div>

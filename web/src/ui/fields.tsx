@@ -1,5 +1,5 @@
 import type { Signal } from "@preact/signals";
-import { amountText, exactAmount, type Unit } from "./text";
+import { balanceText, exactAmount, type Unit } from "./text";
 import { t } from "./language";
 
 interface FieldProps<Value = string> {
@@ -82,7 +82,7 @@ interface AmountProps extends FieldProps {
 
 /** An amount input that also shows the user's balance and a Max button. */
 export function AmountField({ label, value, unit, held, max = held }: AmountProps) {
-  const amount = held === undefined ? undefined : amountText(held, unit);
+  const amount = held === undefined ? undefined : balanceText(held, unit);
   return (
     <div class="amount-field">
       <DecimalField label={label} value={value} />

@@ -6,6 +6,8 @@ export interface Unit {
   readonly decimals: number;
   /** True if `symbol` is the name of an item. Its amounts are written as "2 × Sword". */
   readonly isItem?: boolean | undefined;
+  /** The item's ID, by which its picture is found. */
+  readonly itemId?: bigint | undefined;
 }
 
 export const DAY_SECONDS = 86_400n;
@@ -35,12 +37,21 @@ export const exactText = (amount: bigint, unit: Unit): string => withSymbol(exac
 /** Formats an amount with its symbol, rounded down. Use it for balances, history and minimums ("at least"). */
 export const amountText = (amount: bigint, unit: Unit): string => withSymbol(formatDecimal(amount, unit), unit);
 
-/** Like `amountText`, but rounded up. Use it for maximums ("up to") and shortfalls, which must not be understated. */
-export function amountTextUp(amount: bigint, unit: Unit): string {
-  const hiddenDigits = Math.max(0, Math.min(unit.decimals, `${amount}`.length) - 4);
-  const step = 10n ** BigInt(hiddenDigits);
-  return amountText(((amount + step - 1n) / step) * step, unit);
+/** Rounds an amount up to the digits that `amountText` shows. */
+export function roundUp(amount: bigint, { decimals }: Unit): bigint {
+  const step = 10n ** BigInt(Math.max(0, Math.min(decimals, `${amount}`.length) - 4));
+  return ((amount + step - 1n) / step) * step;
 }
+
+/** Like `amountText`, but rounded up. Use it for maximums ("up to") and shortfalls, which must not be understated. */
+export const amountTextUp = (amount: bigint, unit: Unit): string => amountText(roundUp(amount, unit), unit);
+
+/** Rounds an amount down to eight decimals. That hides dust, such as the one wei that opens a layer 2 account. */
+export const withoutDust = (amount: bigint, { decimals }: Unit): bigint =>
+  amount - (amount % 10n ** BigInt(Math.max(0, decimals - 8)));
+
+/** Like `amountText`, but shows dust as 0. Use it for an account's own balances. */
+export const balanceText = (amount: bigint, unit: Unit): string => amountText(withoutDust(amount, unit), unit);
 
 /**
  * Parses a positive amount that the user entered. A comma or Chinese punctuation is accepted as the decimal separator,

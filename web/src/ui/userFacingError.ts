@@ -27,12 +27,16 @@ export class UserFacingError extends Error {
   }
 }
 
+/** Returns true if an action did not fail, but stopped waiting for a transaction that is still on its way. */
+export const isPending = (error: unknown): error is UserFacingError =>
+  error instanceof UserFacingError && ["PENDING", "FORCED"].includes(error.code);
+
 /**
  * Returns true if a transaction may have been sent, in whole or in part, even though the attempt ended with this error.
  */
 export const mayHaveGone = (error: unknown): boolean =>
   error instanceof UserFacingError &&
-  ["WALLET_FAILED", "REPLACED", "PROPOSED", "MAYBE_SENT", "PARTLY_SENT", "FORCED"].includes(error.code);
+  ["WALLET_FAILED", "REPLACED", "PROPOSED", "PENDING", "PARTLY_SENT", "FORCED"].includes(error.code);
 
 /**
  * Returns a rejection handler that rethrows an error as a `UserFacingError` if `sentences` has a message for its code,

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { isOpen, type Entry } from "../../chain/journal";
+import { LAYER_2, isOpen, type Entry } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
 import { readAgain } from "../../chain/queries";
 import { t } from "../../ui/language";
@@ -22,6 +22,13 @@ const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
   replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
 
+function stateText(entry: Entry): string {
+  if (entry.chainId === LAYER_2 && entry.state === "replaced")
+    return t("no longer pending. Check your balance to see whether it went through.");
+  const isResent = entry.signed !== undefined && isOpen(entry);
+  return isResent ? t("pending. This page keeps sending it, so do not send it again.") : ENTRY_STATES[entry.state];
+}
+
 /**
  * Tracks the pending transactions that no button is waiting for, such as those sent from a tab that was closed, and
  * shows their outcome.
@@ -38,11 +45,19 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
       const isProposalDue = polls++ % POLLS_PER_PROPOSAL === 0;
       for (const { id, state } of shown.value.filter(isOpen)) {
         if (state === "proposed" && !isProposalDue) continue;
-        const entry = await journal.poll(site, id);
-        if (entry === undefined || !isOpen(entry)) void readAgain();
+        const entry = await journal.poll(site, id).catch(() => null);
+        if (entry === undefined || (entry !== null && !isOpen(entry))) void readAgain();
       }
     };
-    const timer = setInterval(() => void poll().then(update, update), POLL_MS);
+    let isPolling = false;
+    const finish = (): void => {
+      isPolling = false;
+      update();
+    };
+    const timer = setInterval(() => {
+      if (!isPolling) void poll().then(finish, finish);
+      isPolling = true;
+    }, POLL_MS);
     return () => clearInterval(timer);
   }, [journal]);
   const forget = (id: string): void => {
@@ -53,7 +68,7 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
     <div role="status">
       {shown.value.map((entry) => (
         <p key={entry.id + entry.state} class="note">
-          {entry.label}: {ENTRY_STATES[entry.state]} <code>{entry.hash}</code>{" "}
+          {entry.label}: {stateText(entry)} <code>{entry.hash}</code>{" "}
           {isOpen(entry) && (
             <button class="plain" onClick={() => forget(entry.id)}>
               {t("Stop waiting")}

@@ -2,6 +2,7 @@ import { getAddress } from "ethers";
 import type { Site } from "../../chain/site";
 import { askWallet, type WalletAccount } from "../../chain/wallet";
 import { ActionForm } from "../../chain/useAction";
+import { requireStorage } from "../requireStorage";
 import { installedWallets, phoneLinks, walletChoices, type WalletChoice } from "./walletChoices";
 import { t } from "../../ui/language";
 
@@ -16,6 +17,7 @@ interface PickerProps {
  */
 export function WalletPicker({ site, use }: PickerProps) {
   const connect = async ({ id, open }: WalletChoice): Promise<string | void> => {
+    requireStorage();
     const wallet = await open();
     const [address = ""] = await askWallet<readonly string[]>(wallet, "eth_requestAccounts");
     return use({ wallet, address: getAddress(address) }, id);

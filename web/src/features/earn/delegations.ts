@@ -65,6 +65,7 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
     token: site.cos,
     amount,
     label: t("Delegate {amount}", { amount: amountText(amount, site.cos) }),
+    verb: t("delegate"),
     terms: {
       to: validator,
       when: t(

@@ -112,6 +112,7 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     const call = callOn(site.home, await client.prepareStake(kind, fundedUntil));
     const action = {
       label,
+      verb: t("stake"),
       call,
       terms: { when: t("Locked until {day}. No early withdrawal.", { day: dayText(now + lockSeconds) }) },
     };
@@ -153,6 +154,7 @@ export function cosPledge(
   return {
     token: cos,
     amount,
+    verb: t("stake"),
     label:
       term.seconds === 0n
         ? t("Stake {amount} (flexible)", { amount: amountText(amount, cos) })

@@ -100,4 +100,7 @@ effect(() => {
 });
 
 document.addEventListener("visibilitychange", () => (isWanted.asVisible.value = !document.hidden));
-void navigator.locks.request("chat", () => new Promise(() => (isWanted.asFirst.value = true)));
+navigator.locks
+  .request("chat", () => new Promise(() => (isWanted.asFirst.value = true)))
+  // A browser that blocks site data denies locks too. Nobody can sign in there, so there is no chat to connect.
+  .catch(() => undefined);

@@ -4,7 +4,7 @@ import type { AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo } from "../../chain/receiver";
 import { nativeTokenOf } from "../../chain/site";
-import { requireFunds } from "../../chain/transact";
+import { requireBalance } from "../../chain/transact";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
 import { useCachedQuery } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
@@ -61,7 +61,7 @@ function Choice({
   const action = async (): Promise<void> => {
     if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
     const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
-    requireFunds(item.free, amount, item, route.from.name);
+    requireBalance(item.free, amount, item, route.from.name);
     await bridgeItem(payingTo(user, account), {
       ...route,
       receiver: account.address,

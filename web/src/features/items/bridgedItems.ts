@@ -29,6 +29,6 @@ export async function itemsInTransit(user: ConnectedAccount): Promise<readonly P
   const { site, address, journal } = user;
   const { sent } = await bridgedItemsOf(site, address);
   const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
-  if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
+  if (sent.length === 0 && !journal.entries().some(({ to = "" }) => ends.includes(to))) return [];
   return (await import("./itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
 }

@@ -27,6 +27,7 @@ export async function fill(user: ConnectedAccount, { order, signature }: Indexed
   const agreed = { side: "ask", id: BigInt(order.id), unitPrice: BigInt(order.unitPrice) } as const;
   await transact(user, {
     label: t("Buy {name}", { name }),
+    verb: t("buy"),
     call: callOn(user.site.home, await marketOf(user).fill({ order: marketOrderOf(order), signature }, 1n, agreed)),
     terms: { arrives: `1 × ${name}` },
   });

@@ -6,12 +6,23 @@ import { ServerError } from "../../../../sdk/site/server";
 import { tryGift } from "../../../../sdk/site/sponsor";
 import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
-import { requireFunds, transact, type ConnectedAccount } from "../../chain/transact";
+import { requireOwnKey } from "../../chain/ownKey";
+import { requireGas, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountTextUp, exactText, momentText, percentText } from "../../ui/text";
-import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../../chain/layer2";
+import {
+  accountsOf,
+  balancesIn,
+  depositFee,
+  requireL2Funds,
+  sendOnLayer2,
+  sequencerOf,
+  vaultOf,
+} from "../../chain/layer2";
 
 const BUY_SECONDS = 120;
+/** A lower bound on the gas limit of an item deposit. */
+const DEPOSIT_GAS = 250_000n;
 export const OFFER_SECONDS = 30 * 86_400;
 
 type Item = LeafNamed<"Item">;
@@ -19,9 +30,6 @@ type Item = LeafNamed<"Item">;
 type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
 
 const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
-
-const orMaybeSent = (sending: Promise<unknown>) =>
-  sending.catch((error: unknown) => Promise.reject(asMaybeSent(error)));
 
 /**
  * Returns an item's open layer 2 offers that are priced in the native token and not reserved for a specific buyer,
@@ -46,12 +54,12 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
  */
 export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
   const [{ site, address, review }, { price }] = [user, item.offer];
-  const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
-  if (((await richest())?.amount ?? -1n) < price) await tryGift(site.server, site.network, address);
-  const [balance, nativeToken] = [await richest(), nativeTokenOf(site.home)];
-  requireFunds(balance?.amount ?? 0n, price, nativeToken, t("Layer 2"));
+  const [richest] = balancesIn(await accountsOf(site, address), 0);
+  if ((richest?.amount ?? -1n) < price) await tryGift(site.server, site.network, address);
+  const [label, nativeToken] = [t("Buy {name}", { name }), { ...nativeTokenOf(site.home), asset: 0 }];
+  const balance = await requireL2Funds(user, nativeToken, price, t("buy"));
   await review({
-    title: t("Buy {name}", { name }),
+    title: label,
     leaves: exactText(price, nativeToken),
     arrives: `1 × ${name}`,
     when: t("Instantly, on layer 2."),
@@ -60,11 +68,15 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
   const now = await sequencerOf(site).leaf(item.index);
   if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
     throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
-  const account = await l2Account(user, balance.account);
-  const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
-  await orMaybeSent(
-    account.buyItem(item, { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) }, balance, into),
-  );
+  await sendOnLayer2(user, { label, account: balance.account }, async (client) => {
+    const into = (await client.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
+    return client.buyItem(
+      item,
+      { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) },
+      balance,
+      into,
+    );
+  });
 }
 
 /**
@@ -72,7 +84,7 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
  * the existing offer.
  */
 export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
-  const [{ site, review }, account] = [user, await l2Account(user, item.account)];
+  const [{ site, review }, { account }] = [user, item];
   const [market, until, nativeToken] = [
     await marketOf(sequencerOf(site), item.id),
     await after(site.server, OFFER_SECONDS),
@@ -92,26 +104,30 @@ export async function offer(user: ConnectedAccount, item: Item, price: bigint, n
       fee: percentText(market.royaltyBps + market.feeBps),
     });
   }
-  const receive = (await account.balance(0))?.index ?? ((await account.openBalance(0)).leaves[0] as number);
-  await account.offerItem(item, market, receive, {
-    amount: price > 0n ? 1n : 0n,
-    price: price || (item.offer?.price ?? 1n),
-    until,
-  });
+  const opening = { label: t("Open a {symbol} balance", { symbol: nativeToken.symbol }), account };
+  const receive = await sendOnLayer2(
+    user,
+    opening,
+    async (client) => (await client.balance(0))?.index ?? ((await client.openBalance(0)).leaves[0] as number),
+  );
+  const terms = { amount: price > 0n ? 1n : 0n, price: price || (item.offer?.price ?? 1n), until };
+  const label = price > 0n ? t("Sell {name}", { name }) : t("Cancel the listing of {name}", { name });
+  await sendOnLayer2(user, { label, account }, (client) => client.offerItem(item, market, receive, terms));
 }
 
 /** Withdraws one unit of an item from layer 2 to the connected account's address on layer 1. */
 export async function takeOut(user: ConnectedAccount, item: Item, name: string): Promise<void> {
   const { site, review, address } = user;
   const time = momentText(await after(site.server, site.network.challengeSeconds));
+  const label = t("Withdraw {name} to {chain}", { name, chain: site.home.name });
   await review({
-    title: t("Withdraw {name} to {chain}", { name, chain: site.home.name }),
+    title: label,
     leaves: `1 × ${name}`,
     to: address,
     when: t("Around {time}. This cannot be undone.", { time }),
     fee: t("You pay gas to claim it on the Wallet page."),
   });
-  await orMaybeSent((await l2Account(user, item.account)).withdrawItem(item, 1n));
+  await sendOnLayer2(user, { label, account: item.account }, (client) => client.withdrawItem(item, 1n));
 }
 
 /** Approves `operator` to transfer the connected account's items, unless it is already approved. */
@@ -125,11 +141,14 @@ async function approveItems(user: ConnectedAccount, operator: string, label: str
 export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = user;
   const vault = vaultOf(site);
-  await approveItems(user, vault.address, t("Approve the layer 2 vault to transfer your items"));
-  const [[balance], fee] = await Promise.all([
+  await requireOwnKey(user);
+  const [[balance], fee, gasPrice] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),
     depositFee(site),
+    site.home.rpc("eth_gasPrice"),
   ]);
+  await requireGas(user, site.home, fee + DEPOSIT_GAS * BigInt(gasPrice));
+  await approveItems(user, vault.address, t("Approve the layer 2 vault to transfer your items"));
   await transact(user, {
     label: t("Deposit {what}", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),

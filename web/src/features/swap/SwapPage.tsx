@@ -4,6 +4,7 @@ import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { minAmountOut } from "../../../../sdk/chain/swapRouter";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { useStanding } from "../../account/standing";
 import { UserFacingError } from "../../ui/userFacingError";
 import type { Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -12,7 +13,7 @@ import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
-import { amountText, exactAmount, ifValid, parseAmount, percentText } from "../../ui/text";
+import { amountText, exactAmount, ifValid, parseAmount, percentText, withoutDust } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { routesOf } from "../wallet/bridge/progress";
 import { offerFor, swap, warningOf, type Offer } from "./swap";
@@ -35,6 +36,7 @@ function Swap({ user }: AccountProps) {
   const others = tokens.filter((token) => token !== from);
   const to = others.find(({ address }) => address === bought.value) ?? (others[0] as Token);
   bought.value = to.address;
+  const inGames = withoutDust(useStanding().value?.nativeBalance ?? 0n, from);
   return (
     <div class="column">
       <div class="pair way of-two">
@@ -48,6 +50,9 @@ function Swap({ user }: AccountProps) {
         <SelectField label={t("You buy")} value={bought} options={optionsOf(others)} />
       </div>
       <SwapForm key={`${from.address} ${to.address}`} user={user} from={from} to={to} />
+      {from.address === ZeroAddress && inGames > 0n && (
+        <p>{t("You can also pay from your game balance of {amount}.", { amount: amountText(inGames, from) })}</p>
+      )}
       <p class="muted">
         {t(
           "Each token trades against COS in public pools that this site does not operate. A token’s issuer can freeze a pool’s tokens.",

@@ -11,11 +11,17 @@ import {
 import { Contract, simulate, timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";
-import type { Site, Token } from "../../chain/site";
+import { nativeTokenOf, type Site, type Token } from "../../chain/site";
 import { balanceOf, spend } from "../../chain/spend";
 import { requireFunds, type ConnectedAccount } from "../../chain/transact";
+import type { Purchase } from "../../chain/webApps";
 import { t } from "../../ui/language";
-import { amountText, exactText, percentText } from "../../ui/text";
+import { amountText, exactText, percentText, roundUp } from "../../ui/text";
+
+/** The slippage of a purchase that covers a shortfall. It allows for the minute in which its funds are moved. */
+const PURCHASE_SLIPPAGE_BPS = 100n;
+/** Maximum number of quotes with which to find the price of a purchase. */
+const PURCHASE_QUOTES = 6;
 
 /** A swap quote together with its input and output tokens. */
 export interface Offer extends SwapQuote {
@@ -70,11 +76,11 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
  * transfer.
  */
 async function requireOpen(
-  { site, address }: ConnectedAccount,
+  { site, address, fund }: ConnectedAccount,
   { from, to, amountIn }: Offer,
   minOut: bigint,
 ): Promise<void> {
-  requireFunds(await balanceOf(from, address), amountIn, from, from.chain.name);
+  await requireFunds({ token: from, amount: amountIn, held: await balanceOf(from, address), verb: t("swap") }, fund);
   const now = await offerFor(site, from, to, amountIn);
   if (now.amountOut < minOut)
     throw new UserFacingError(
@@ -98,11 +104,11 @@ export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bi
   const label = t("Swap {what} for {to}", { what: amountText(amount, from), to: to.symbol });
   const terms = { arrives: t("{amount} or more", { amount: exactText(minOut, to) }), ...(warning && { warning }) };
   try {
-    await spend(user, { label, call, token: from, amount, terms });
+    await spend(user, { label, call, token: from, amount, terms, verb: t("swap") });
     return minOut;
   } catch (error) {
     if (!(error instanceof Reverted)) throw error;
-    await requireOpen(user, offer, minOut);
+    await requireOpen({ ...user, fund: undefined }, offer, minOut);
     if ((await timeOf(site.home)) > deadline)
       throw new UserFacingError("SWAP_EXPIRED", t("The quote expired, so nothing was swapped. Try again."));
     throw new UserFacingError(
@@ -112,4 +118,23 @@ export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bi
       ),
     );
   }
+}
+
+/** See `WalletExtension.quotePurchase`. The router swaps exact inputs, so this searches for an input that is enough. */
+export async function quotePurchase(site: Site, to: Token, amount: bigint): Promise<Purchase | undefined> {
+  const [router, from] = [routerOf(site), nativeTokenOf(site.home)];
+  const sale = await router.quote(to.address, ZeroAddress, amount);
+  // Buying costs more than selling yields, by the slippage and twice the pool's fee.
+  let cost = sale && (sale.amountOut * 102n) / 100n + 1n;
+  for (let count = 0; cost !== undefined && count < PURCHASE_QUOTES; count++) {
+    const quote = await router.quote(ZeroAddress, to.address, roundUp(cost, from));
+    if (!quote?.amountOut) return undefined;
+    const minOut = minAmountOut(quote.amountOut, PURCHASE_SLIPPAGE_BPS);
+    if (minOut >= amount) {
+      const buy: Purchase["buy"] = (user) => swap(user, { ...quote, from, to }, PURCHASE_SLIPPAGE_BPS);
+      return { costWei: quote.amountIn, minOut, warning: warningOf(quote), buy };
+    }
+    cost = (quote.amountIn * amount * 1_005n) / (minOut * 1_000n);
+  }
+  return undefined;
 }

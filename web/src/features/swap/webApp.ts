@@ -9,5 +9,6 @@ export const SWAP_APP: WebApp = {
   },
   parentTab: "/wallet",
   links: () => ({ wallet: { "/swap": t("Swap") } }),
+  wallet: { quotePurchase: async (...wanted) => (await import("./swap")).quotePurchase(...wanted) },
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

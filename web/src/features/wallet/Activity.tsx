@@ -2,6 +2,8 @@ import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import type { AccountProps } from "../../account/AccountFrame";
 import { eventsOf } from "../../chain/events";
 import { gainsOf, sentenceOf } from "../explorer/sentence";
+import { itemsText } from "../explorer/itemsText";
+import { ZERO_ADDRESS } from "../explorer/sentences";
 import { useCachedQuery } from "../../chain/queries";
 import { Row, Section } from "../../ui/parts";
 import { isSameAddress, momentText } from "../../ui/text";
@@ -16,13 +18,24 @@ const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSe
 /** Low-priority events, which represent their transaction only if it has no other event. */
 const LESSER = /^(Transfer|DelegateChanged)$/;
 /** High-priority events, which are more informative than the transfer event that follows them. */
-const GREATER = /^ItemRe(ceived|claimed)$/;
+const GREATER = /^(ItemReceived|ItemReclaimed|QuestClaimed)$/;
+
+/** Returns true for the transfer of one wei with which a sponsor opens an account. */
+const isOpening = ({ name, args }: IndexedEvent, address: string): boolean =>
+  name === "TransferToNew" && `${args.amount}` === "1" && isSameAddress(args.to, address);
 
 /**
- * Describes a table event from the user's point of view, for cases where the explorer's description mentions no player.
+ * Describes an event from the user's point of view, for cases where the explorer's description mentions no player or
+ * describes only the mechanism.
  */
 function ownSentence(event: IndexedEvent, address: string): string | undefined {
   const [{ name, args }, table] = [event, event.args.session];
+  const items = (amount: unknown, id: unknown): string => itemsText(BigInt(`${amount}`), id);
+  if (isOpening(event, address)) return t("Your game account was opened");
+  if (name === "QuestClaimed")
+    return t("You completed a quest and received {items}", { items: items(args.amount, args.item) });
+  if (name === "TransferSingle" && args.from === ZERO_ADDRESS && isSameAddress(args.to, address))
+    return t("You received {items}", { items: items(args.value, args.id) });
   if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
     return t("You joined table {table}", { table });
   return name === "SessionSettle" && !gainsOf(event, address) ? t("Game at table {table} ended", { table }) : undefined;
@@ -61,7 +74,7 @@ export function Activity({ user: { site, address } }: AccountProps) {
             }
             detail={momentText(event.time)}
           >
-            <strong translate={false}>{gainsOf(event, address)}</strong>
+            <strong translate={false}>{!isOpening(event, address) && gainsOf(event, address)}</strong>
           </Row>
         ))}
       </ul>

@@ -40,7 +40,8 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
         "TOO_LITTLE",
         t("Your balance does not cover this amount plus the fee. Select Max to deposit as much as possible."),
       );
-    await deposit(user, token, wanted, fee, receiver);
+    // A deposit of the native token must not offer to pay for its own gas with a withdrawal.
+    await deposit(token.asset === 0 ? { ...user, fund: undefined } : user, token, wanted, fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };

@@ -2,11 +2,11 @@ import { useSignal } from "@preact/signals";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo } from "../../chain/receiver";
-import { requireFunds } from "../../chain/transact";
+import { requireBalance } from "../../chain/transact";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
 import { AmountField, SelectField } from "../../ui/fields";
 import { Age, Empty, Skeleton } from "../../ui/parts";
-import { amountText, ifValid, parseAmount, shortHex } from "../../ui/text";
+import { amountText, ifValid, parseAmount, shortHex, withoutDust } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
@@ -22,7 +22,7 @@ function Send({ user }: AccountProps) {
   // Keep the selected asset even if its balance drops to zero, so that the form never switches assets automatically.
   const held = places
     .flatMap(({ value }) => value?.rows ?? [])
-    .filter((each) => each.amount || each.key === chosen.value);
+    .filter((each) => withoutDust(each.amount, each) > 0n || each.key === chosen.value);
   const asset = held.find(({ key }) => key === (chosen.value ||= held[0]?.key ?? ""));
   const options = held.map(({ key, symbol, place }) => [key, t("{symbol} on {place}", { symbol, place })] as const);
   if (asset === undefined) {
@@ -41,7 +41,7 @@ function Send({ user }: AccountProps) {
     const account = await receiver.resolve();
     const [to, amount] = [account.address, parseAmount(typed.value, asset)];
     if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
-    requireFunds(all, amount, asset, place);
+    if (asset.isItem) requireBalance(all, amount, asset, place);
     await asset.send(payingTo(user, account), to, amount === free ? "all" : amount);
     const address = account.name ? formatName(account.name) : shortHex(to);
     return t("Send {what} to {address}", { what, address });

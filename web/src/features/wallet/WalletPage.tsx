@@ -1,76 +1,40 @@
 import "./wallet.css";
-import type { ComponentChildren } from "preact";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { Positions } from "../../account/Positions";
 import type { Found } from "../../chain/events";
-import { amountOf, type Amount, type Position } from "../../chain/position";
+import { amountOf, type Amount } from "../../chain/position";
 import { nativeTokenOf } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { Lazy } from "../../ui/Lazy";
-import { SOON_MS, useCachedQuery, type QueryResult } from "../../chain/queries";
+import { useCachedQuery, type QueryResult } from "../../chain/queries";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { requireNetwork } from "../../chain/networkState";
-import { Age, Row, Skeleton } from "../../ui/parts";
-import { amountText } from "../../ui/text";
+import { Age, Skeleton } from "../../ui/parts";
+import { amountText, balanceText } from "../../ui/text";
 import { useArmed } from "../../ui/useArmed";
-import { bridgeTransfersOf } from "./bridge/progress";
-import { owedOn } from "./owed";
+import { Holdings } from "./Holdings";
 import { useAssets } from "./useAssets";
+import { extensionsOf, useWaiting } from "./useWaiting";
 import { t } from "../../ui/language";
-import { appsOn, menuLinks } from "../../chain/webApps";
+import { menuLinks } from "../../chain/webApps";
 
 /** Maximum time to wait for all of the page's queries, so that their results appear together. */
 const TIMEOUT_MS = 4_000;
-/** Maximum delay that `setTimeout` supports. */
-const MAX_MS = 2 ** 31 - 1;
 
 type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
 
-const extensionsOf = ({ site }: ConnectedAccount) => appsOn(site.home).flatMap(({ wallet }) => wallet ?? []);
-
 export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
 
-/** Sums amounts by token symbol, omitting zero amounts. */
+/** Sums amounts by token symbol and by item, omitting zero amounts. */
 function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
   const sums = new Map<string, Amount>();
   for (const each of amounts) {
-    if (each?.amount) sums.set(each.symbol, amountOf(each.amount + (sums.get(each.symbol)?.amount ?? 0n), each));
+    const key = `${each?.itemId ?? each?.symbol}`;
+    if (each?.amount) sums.set(key, amountOf(each.amount + (sums.get(key)?.amount ?? 0n), each));
   }
   return [...sums.values()];
-}
-
-/**
- * Returns the milliseconds until the positions should be refetched, to pick up changes that emit no event, such as a
- * lock expiring. Returns undefined if no such change is expected.
- */
-function nextChange(found: Found<Position> | undefined): number | undefined {
-  if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
-  const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
-  const ms = 1_000 * (Math.min(...ends) - chainSeconds(requireNetwork()));
-  return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
-}
-
-/**
- * Reads the funds that are in transit or owed to the account. Each source is queried separately, so one that is
- * unavailable does not hide the others.
- */
-function useWaiting(user: ConnectedAccount) {
-  const { site, address } = user;
-  const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
-  const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
-    [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(user)))],
-    [t("The bridge"), () => bridgeTransfersOf(user)],
-    ...extensionsOf(user).flatMap(({ pending }) =>
-      pending ? [[pending.name, () => whole(pending.read(user))] as const] : [],
-    ),
-    ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
-  ];
-  return sources.map(([name, read]) => ({
-    name,
-    ...useCachedQuery(`waiting ${name} ${address}`, read, { topics: [address], everyMs: nextChange }),
-  }));
 }
 
 /** Reads the account's balances in optional applications, such as savings. */
@@ -114,17 +78,18 @@ function Wallet({ user }: AccountProps) {
           ))}
           <Positions rows={moving} now={now} />
           {moving.length === 0 && <Arrived user={user} places={places} />}
-          <ul class="rows" aria-label={t("Balances")}>
+          <ul class="holdings" aria-label={t("Balances")}>
             {places.map(({ name, isLayer2, value }) => (
-              <Balance
-                user={user}
+              <Holdings
                 title={isLayer2 ? t("Game balance") : t("On {name}", { name })}
-                amounts={value?.rows}
+                amounts={value && sumsOf(value.rows)}
+                isHome={name === site.home.name}
+                {...(isLayer2 && { always: amountOf(0n, nativeTokenOf(site.home)) })}
               />
             ))}
-            <Balance user={user} title={t("Locked")} amounts={lockedAmounts} />
+            <Holdings title={t("Locked")} amounts={lockedAmounts && sumsOf(lockedAmounts)} />
             {inApps.map(({ link, value }) => (
-              <Balance user={user} title={link} amounts={value?.rows} />
+              <Holdings title={link} amounts={value && sumsOf(value.rows)} />
             ))}
           </ul>
           <Positions rows={due} now={now} />
@@ -185,24 +150,7 @@ function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined
     .filter(({ symbol }) => symbol !== nativeToken.symbol)
     .map((each) => amountText(each.amount, each));
   return [
-    amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken),
+    balanceText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken),
     others.join(" · "),
   ];
-}
-
-interface BalanceProps extends AccountProps {
-  readonly title: ComponentChildren;
-  /** Undefined while the amounts are loading or unavailable. */
-  readonly amounts: readonly (Amount | undefined)[] | undefined;
-}
-
-function Balance({ user, title, amounts }: BalanceProps) {
-  const [nativeAmount, others] = split(user, amounts ?? []);
-  return (
-    <Row title={title} detail={<span translate={false}>{others}</span>}>
-      <strong translate={false}>
-        {amounts === undefined ? "?" : (others === "" || !nativeAmount.startsWith("0 ")) && nativeAmount}
-      </strong>
-    </Row>
-  );
 }

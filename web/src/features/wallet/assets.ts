@@ -9,7 +9,7 @@ import { gather } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
 import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
-import { gasOf, transact, type Action, type ConnectedAccount } from "../../chain/transact";
+import { gasOf, requireFunds, transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { remoteItemsOn } from "../../chain/webApps";
 
@@ -40,6 +40,7 @@ export interface WalletAsset extends Unit {
 
 const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
   label: t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) }),
+  verb: t("send"),
   terms: { leaves: exactText(amount, unit), to, when: t("Immediately, on {name}.", { name }) },
 });
 
@@ -74,6 +75,8 @@ export async function assetsOn(site: Site, chain: Chain, account: string): Promi
         // Reserve twice the fee, because the gas price may rise before signing.
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
+      if (!paysGas)
+        await requireFunds({ token, amount: value, held: await balanceOf(token, account), verb: t("send") }, user.fund);
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
       return transact(user, { ...paymentOf(value, token, to, chain), call });
     };

@@ -1,7 +1,6 @@
 import { getBytes, hexlify } from "ethers";
 import { exitFee, type FastWithdrawalLimit } from "../../../../protocol/api/siteNetwork";
 import { PRICE_MARGIN } from "../../../../protocol/layer2/l1QueueFee";
-import { SdkError } from "../../../../sdk/errors";
 import { fillOffer, type FillOffer } from "../../../../sdk/layer2/exit";
 import { L2Account } from "../../../../sdk/layer2/l2Account";
 import { askSponsor, askToForce } from "../../../../sdk/site/sponsor";
@@ -11,7 +10,7 @@ import { transact, type ConnectedAccount } from "../../chain/transact";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../../ui/text";
-import { balancesIn, inParts, l2Account, l2Signer, rollupOf, takeFrom } from "../../chain/layer2";
+import { balancesIn, inParts, l2Signer, rollupOf, sendOnLayer2, takeFrom } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
@@ -31,6 +30,9 @@ export const maxInstantWithdrawal = ({ server }: Site): Promise<bigint> =>
 const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
   asset === 0 ? exitFee(amount, BigInt(network.exitFee)) : 0n;
 
+/** Returns the amount that arrives from a withdrawal if it is filled early. */
+export const netOf = (site: Site, token: Token, amount: bigint): bigint => amount - feeOf(site, token, amount);
+
 const offerOf = (site: Site, token: Token, amount: bigint): FillOffer =>
   fillOffer(feeOf(site, token, amount), BigInt(chainSeconds(site.network)));
 
@@ -46,6 +48,7 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], ma
   ];
   const isFast = !fees.includes(0n) && amount <= max;
   return {
+    isFast,
     arrives: exactText(amount - sum(fees), token),
     fee: isFast
       ? fee
@@ -64,11 +67,14 @@ async function reviewExit(
   max: bigint,
 ) {
   const what = amountText(sum(parts), token);
+  const { arrives, fee, when } = exitTerms(site, token, parts, max);
   await review({
     title: t("Withdraw {what}", { what }),
     leaves: exactText(sum(parts), token),
     to,
-    ...exitTerms(site, token, parts, max),
+    arrives,
+    fee,
+    when,
   });
 }
 
@@ -87,24 +93,13 @@ export async function cashOut(user: ConnectedAccount, token: Token, amount: bigi
     to,
     max,
   );
-  let isForced = false;
   await inParts(parts, token, async (part) => {
-    const account = await l2Account(user, part.account);
-    try {
-      site.awaited.add((await account.withdraw(part, part.amount, to, offerOf(site, token, part.amount))).exit.index);
-    } catch (error) {
-      const signed = error instanceof SdkError ? error.context.signed : undefined;
-      if (typeof signed !== "string" || !(await isSponsored(site, signed))) throw error;
-      isForced = true;
-    }
+    const label = t("Withdraw {what}", { what: amountText(part.amount, token) });
+    const action = { label, account: part.account, force: (signed: string) => isSponsored(site, signed) };
+    const offer = offerOf(site, token, part.amount);
+    const { exit } = await sendOnLayer2(user, action, (client) => client.withdraw(part, part.amount, to, offer));
+    site.awaited.add(exit.index);
   });
-  if (isForced)
-    throw new UserFacingError(
-      "FORCED",
-      t(
-        "The game server did not confirm your withdrawal, so this site is sending it on-chain instead. This takes longer.",
-      ),
-    );
 }
 
 const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>

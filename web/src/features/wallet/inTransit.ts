@@ -23,10 +23,13 @@ type AnyExit = LeafNamed<"Exit" | "ItemExit">;
  * paid out yet.
  */
 export async function inTransit(user: ConnectedAccount): Promise<readonly Position[]> {
-  const { site, address, journal } = user;
-  const api = sequencerOf(site);
-  const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
-  const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
+  return (await Promise.all([pendingDeposits(user), pendingWithdrawals(user)])).flat();
+}
+
+/** Returns the deposits that were sent from this browser and that layer 2 has not credited yet. */
+export async function pendingDeposits({ site, address, journal }: ConnectedAccount): Promise<readonly Position[]> {
+  const { pending } = await sequencerOf(site).info();
+  return journal.entries().flatMap(({ id, logs = [] }): Position[] => {
     const { args } = emittedIn({ logs }, [site.contracts.RollupVault], ROLLUP_VAULT, "Deposited")[0] ?? {};
     if (args === undefined || args.entry < pending.queue || !isSameAddress(args.to, address)) return [];
     const holds = amountOf(args.amount, unitOf(site, Number(args.asset)));
@@ -41,7 +44,12 @@ export async function inTransit(user: ConnectedAccount): Promise<readonly Positi
       },
     ];
   });
-  return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(user, exit)))];
+}
+
+/** Returns the withdrawals that layer 1 has not paid out yet, and those that were paid while this page was open. */
+export async function pendingWithdrawals(user: ConnectedAccount): Promise<readonly Position[]> {
+  const leaves = await sequencerOf(user.site).exitsOf(user.address.toLowerCase());
+  return gather(leaves.toReversed(), (exit) => exitPosition(user, exit));
 }
 
 async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {

@@ -6,11 +6,11 @@ import { UserFacingError } from "../../ui/userFacingError";
 import { itemUnit } from "../../chain/itemName";
 import {
   accountsOf,
-  asMaybeSent,
   balancesIn,
   inParts,
-  l2Account,
   requireKey,
+  requireL2Funds,
+  sendOnLayer2,
   findAccounts,
   sequencerOf,
   takeFrom,
@@ -43,6 +43,9 @@ export async function assetsOnLayer2(site: Site, account: string): Promise<Found
   return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
 }
 
+const transferLabel = (amount: bigint, unit: Unit, to: string): string =>
+  t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
+
 function reviewTransfer(
   { review }: ConnectedAccount,
   amount: bigint,
@@ -50,9 +53,9 @@ function reviewTransfer(
   to: string,
   isNew = false,
 ): Promise<void> {
-  const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
+  const title = transferLabel(amount, unit, to);
   const warning = t(
-    "This address has never been used on layer 2. Exchanges cannot receive layer 2 transfers, so use Withdraw to send to one.",
+    "This address has never been used on layer 2. Exchanges and smart wallets cannot receive layer 2 transfers, so use Withdraw to send to one.",
   );
   const terms = { title, leaves: exactText(amount, unit), to, when: t("Instantly, on layer 2."), fee: t("None") };
   return review({ ...terms, ...(isNew && { warning }) });
@@ -61,13 +64,17 @@ function reviewTransfer(
 async function pay(user: ConnectedAccount, token: Token, receiver: string, amount: bigint): Promise<void> {
   await requireKey(user.site, receiver);
   let to = balancesIn(await accountsOf(user.site, receiver), token.asset)[0]?.index;
+  const own = balancesIn(await accountsOf(user.site, user.address), token.asset);
+  // A deposit goes to the largest balance, which has to cover what the others do not.
+  if (totalOf(own) < amount) await requireL2Funds(user, token, amount - totalOf(own.slice(1)), t("send"));
   const parts = (await takeFrom(user, token, amount)).flatMap(payableParts);
   await reviewTransfer(user, amount, token, receiver, to === undefined);
-  await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
-    const client = await l2Account(user, account);
-    if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
-    else await client.transfer(index, to, part, { receiver, asset });
-  });
+  await inParts(parts, token, ({ account, index, asset, amount: part }) =>
+    sendOnLayer2(user, { label: transferLabel(part, token, receiver), account }, async (client) => {
+      if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
+      else await client.transfer(index, to, part, { receiver, asset });
+    }),
+  );
 }
 
 /**
@@ -91,10 +98,9 @@ async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<WalletAsset>
       );
     const quantity = wanted === "all" ? amount : wanted;
     await reviewTransfer(user, quantity, unit, owner);
-    const client = await l2Account(user, item.account);
-    return client
-      .transferItem(item, { index: to.index, owner }, quantity)
-      .catch((error: unknown) => Promise.reject(asMaybeSent(error)));
+    return sendOnLayer2(user, { label: transferLabel(quantity, unit, owner), account: item.account }, (client) =>
+      client.transferItem(item, { index: to.index, owner }, quantity),
+    );
   };
   return { key: `leaf-${index}`, place, ...unit, amount, free: amount, send };
 }

@@ -82,7 +82,7 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
     if ((await holderOfName(site, `${label}.cos`)) !== undefined) throw new UserFacingError("NAME_TAKEN", TAKEN);
   };
   await requireFree();
-  requireFunds(held, amount, site.cos, site.home.name);
+  await requireFunds({ token: site.cos, amount, held }, user.fund);
 
   const committedAt = (secret: string) => names.read("committedAt", [nameCommitment(label, address, secret)]);
   const begun = begunPurchase(user);

@@ -94,7 +94,7 @@ function PutIn({ user, savings }: SavingsProps) {
   const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
   const action = async (): Promise<string> => {
     const [amount, to] = [parseAmount(typed.value, token), savings.safe];
-    requireFunds(await balanceOf(token, address), amount, token, site.home.name);
+    await requireFunds({ token, amount, held: await balanceOf(token, address) }, user.fund);
     const label = t("Deposit {amount}", { amount: amountText(amount, token) });
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
     return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;

@@ -1,10 +1,10 @@
 import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
 import { SAFE } from "../../../../../protocol/abi/safe";
 import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../../../protocol/safe";
-import { getNativeBalance, isContract } from "../../../chain/chain";
+import { isContract } from "../../../chain/chain";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { nativeTokenOf, type Site } from "../../../chain/site";
-import { requireFunds, reviewSteps, transact, type ConnectedAccount } from "../../../chain/transact";
+import { requireGas, reviewSteps, transact, type ConnectedAccount } from "../../../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";
 import { moduleOf, safeAt } from "./savings";
 import { t } from "../../../ui/language";
@@ -95,7 +95,7 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
 
   const [label, nativeToken] = [t("Set up savings"), nativeTokenOf(home)];
   const wei = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
-  requireFunds(await getNativeBalance(home, key), wei, nativeToken, home.name, t("for gas"));
+  await requireGas(user, home, wei);
   const alone = !change.partners?.length && {
     warning: t(
       "Without a recovery partner, a thief with your key can take all funds immediately, and a lost key cannot be replaced.",

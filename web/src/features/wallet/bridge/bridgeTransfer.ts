@@ -7,6 +7,7 @@ import { UserFacingError, reworded } from "../../../ui/userFacingError";
 import { explain } from "../../../chain/explain";
 import { asReverted } from "../../../chain/reverted";
 import { nativeTokenOf } from "../../../chain/site";
+import type { Funder } from "../../../chain/shortfall";
 import { checkSpending, spend, type Spending } from "../../../chain/spend";
 import { amountText, exactText, momentText } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
@@ -41,11 +42,16 @@ function spendingOf(transfer: BridgeTransfer): Spending {
 
 /**
  * Simulates a transfer on both chains, and throws if either would reject it.
+ * @param fund Covers a balance that is too low. See `checkSpending`.
  * @returns The transfer's own price, or a higher one if the delivery needs more gas.
  */
-export async function checkBridgeTransfer(sender: string, transfer: BridgeTransfer): Promise<BridgePrice> {
+export async function checkBridgeTransfer(
+  sender: string,
+  transfer: BridgeTransfer,
+  fund?: Funder,
+): Promise<BridgePrice> {
   const { to, gasLimit, fee } = transfer;
-  await checkSpending(sender, spendingOf(transfer));
+  await checkSpending(sender, spendingOf(transfer), fund);
   const price = await clientOf(transfer)
     .check({ ...transfer, sender })
     .catch(rewordedLaneError(to.chain))
@@ -97,7 +103,7 @@ async function waitingLimit({ from, to, amount }: BridgeTransfer): Promise<strin
  * cross-chain message.
  */
 export async function bridgeToken(user: ConnectedAccount, transfer: BridgeTransfer): Promise<string> {
-  const { gasLimit } = await checkBridgeTransfer(user.address, transfer);
+  const { gasLimit } = await checkBridgeTransfer(user.address, transfer, user.fund);
   if (gasLimit !== transfer.gasLimit) {
     const chain = transfer.to.chain.name;
     throw new UserFacingError(

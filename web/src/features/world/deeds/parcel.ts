@@ -19,7 +19,7 @@ export async function claim({ land }: World): Promise<string> {
   const [{ site }, name] = [user, parcelName(cell)];
   await spend(user, {
     ...{ label: t("Claim this parcel"), token: site.cos, amount: await site.constant(worldOf(site), "LAND_PRICE") },
-    ...{ call: worldOf(site).call("claim", [cell.x, cell.y]), terms: { arrives: name } },
+    ...{ call: worldOf(site).call("claim", [cell.x, cell.y]), terms: { arrives: name }, verb: t("claim") },
   });
   return t("{name} is yours", { name });
 }

@@ -1,0 +1,259 @@
+import { ZeroAddress } from "ethers";
+import { getNativeBalance } from "../../../chain/chain";
+import { accountsOf, balancesIn, deposit, depositFee, partsOf, totalOf, type Balance } from "../../../chain/layer2";
+import type { Position } from "../../../chain/position";
+import type { Shortfall } from "../../../chain/shortfall";
+import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
+import { balanceOf } from "../../../chain/spend";
+import { withinGas, type ConnectedAccount } from "../../../chain/transact";
+import { appsOn } from "../../../chain/webApps";
+import { t } from "../../../ui/language";
+import { NO_REVIEW, type Review } from "../../../ui/review";
+import { amountText, amountTextUp, durationText, exactText, roundUp } from "../../../ui/text";
+import { UserFacingError } from "../../../ui/userFacingError";
+import { cashOut, exitTerms, maxInstantWithdrawal, netOf } from "../exits";
+import { pendingDeposits, pendingWithdrawals } from "../inTransit";
+
+/** Gas that a withdrawal pays for in addition to the shortfall, so that the next few transactions need no other one. */
+const RESERVED_GAS = 2_000_000n;
+/** An upper bound on the gas limit of a swap, or of a deposit with its approval. */
+const STEP_GAS = 700_000n;
+/** How often a balance is read while funds are on their way. Polling slows down once they are late. */
+const POLL = { ms: 2_000, lateMs: 15_000, untilLate: 90 } as const;
+
+/** Lets a running plan report its progress, and tells it when nobody is waiting for it any more. */
+export interface Progress {
+  readonly signal: AbortSignal;
+  report(status: string): void;
+}
+
+/** One way to cover a shortfall. */
+export interface Plan {
+  /** What the user pays and receives, and when. The title is the label of the button that confirms the plan. */
+  readonly terms: Review;
+  /** True if the funds arrive only after the challenge period. `run` then rejects with `PENDING`. */
+  readonly isSlow?: true;
+  /** Carries the plan out without another review, and resolves once the funds have arrived. */
+  run(progress: Progress): Promise<void>;
+}
+
+export interface Plans {
+  /** The possible plans, fastest first. */
+  readonly plans: readonly Plan[];
+  /** Transfers between the layers that are already on their way to the place of the shortfall. */
+  readonly pending: readonly Position[];
+}
+
+/** The state from which plans are made. */
+interface Context {
+  readonly user: ConnectedAccount;
+  readonly verb: string;
+  readonly gasPrice: bigint;
+  readonly pending: readonly Position[];
+}
+
+/** A balance that has to reach `amount`. */
+type Target = Pick<Shortfall, "token" | "amount" | "held">;
+
+/** The amount that is missing, the amount that is useful in addition, and the fast withdrawal limit. */
+type Amounts = Readonly<Record<"lacks" | "reserve" | "max", bigint>>;
+
+/** Returns the ways in which an account can cover a shortfall from its own funds. It signs nothing. */
+export async function plansFor(user: ConnectedAccount, shortfall: Shortfall): Promise<Plans> {
+  const { token, isLayer2, verb = t("continue") } = shortfall;
+  if (token.chain !== user.site.home) return { plans: [], pending: [] };
+  const [price, pending] = await Promise.all([
+    token.chain.rpc("eth_gasPrice"),
+    (isLayer2 ? pendingDeposits : pendingWithdrawals)(user),
+  ]);
+  const context = { user, verb, gasPrice: BigInt(price), pending: pending.filter(({ holds }) => holds) };
+  const found = await Promise.all(
+    isLayer2
+      ? [depositPlan(context, shortfall)]
+      : [purchasePlan(context, shortfall), withdrawalPlan(context, shortfall)],
+  );
+  return { plans: found.flatMap((plan) => plan ?? []), pending: context.pending };
+}
+
+const sumIn = (positions: readonly Position[], { symbol }: Token): bigint =>
+  positions.reduce((sum, { holds }) => sum + (holds?.symbol === symbol ? holds.amount : 0n), 0n);
+
+/** Polls a balance until it reaches `amount`. Failed reads are repeated, because they say nothing about the funds. */
+async function arrival(read: () => Promise<bigint>, amount: bigint, { signal, report }: Progress): Promise<void> {
+  report(t("Your funds are on their way. This usually takes less than a minute."));
+  for (let polls = 0; (await read().catch(() => 0n)) < amount; polls++) {
+    if (polls === POLL.untilLate)
+      report(t("This is taking longer than usual. You can close this and follow it on the Wallet page."));
+    await new Promise((resolve) => setTimeout(resolve, polls < POLL.untilLate ? POLL.ms : POLL.lateMs));
+    signal.throwIfAborted();
+  }
+  signal.throwIfAborted();
+}
+
+/** Returns a plan that only waits, so that funds that are about to arrive are not moved a second time. */
+const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
+  terms: { title: t("Wait and {verb}", { verb }), when: t("Within a minute") },
+  run,
+});
+
+/** Returns a plan that deposits the missing amount from the home chain to the game balance. */
+async function depositPlan(context: Context, { token, amount, held }: Target): Promise<Plan | undefined> {
+  const { user, verb, gasPrice, pending } = context;
+  const { site, address } = user;
+  const read = async () => balancesIn(await accountsOf(site, address), token.asset)[0]?.amount ?? 0n;
+  const lacks = amount - held - sumIn(pending, token);
+  if (lacks <= 0n) return waitingPlan(context, (progress) => arrival(read, amount, progress));
+  const [onChain, fee] = await Promise.all([balanceOf(token, address), depositFee(site)]);
+  const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
+  const available = token.address === ZeroAddress ? onChain - fee - wei : onChain;
+  const moved = [roundUp(lacks, token), lacks].find((each) => each <= available);
+  if (moved === undefined) return undefined;
+  return {
+    terms: {
+      title: t("Deposit {amount} and {verb}", { amount: amountText(moved, token), verb }),
+      leaves: t("{amount} on {name}", { amount: exactText(moved, token), name: site.home.name }),
+      arrives: t("{amount} in your game balance", { amount: exactText(moved, token) }),
+      when: t("In about a minute. Withdrawing later can take up to {site}.", {
+        site: durationText(site.network.challengeSeconds),
+      }),
+      fee: t("up to {amount}", { amount: amountTextUp(fee, nativeToken) }),
+      gas: { wei, nativeToken },
+    },
+    async run(progress) {
+      await deposit(withinGas(user, wei), token, moved, fee);
+      await arrival(read, amount, progress);
+    },
+  };
+}
+
+/**
+ * Returns the amount to withdraw so that at least `lacks` arrives after fees, or undefined if the balances are too low.
+ * It adds as much of `reserve` as the balances allow, unless that would exceed the fast withdrawal limit `max`.
+ */
+export function amountToWithdraw(
+  site: Site,
+  token: Token,
+  balances: readonly Balance[],
+  { lacks, reserve, max }: Amounts,
+): bigint | undefined {
+  const total = totalOf(balances);
+  const netFrom = (gross: bigint): bigint =>
+    partsOf(balances, gross).reduce((sum, part) => sum + netOf(site, token, part.amount), 0n);
+  // An amount that is small compared with the fixed fee cannot offer that fee, and would wait for the challenge period.
+  const smallest = token.asset === 0 ? 3n * BigInt(site.network.exitFee) : 0n;
+  let gross = roundUp(lacks + reserve > smallest ? lacks + reserve : smallest, token);
+  while (gross < total && netFrom(gross) < lacks + reserve)
+    gross = roundUp(gross + lacks + reserve - netFrom(gross), token);
+  if (gross > total) gross = total;
+  if (gross > max && netFrom(max) >= lacks) gross = max;
+  return netFrom(gross) >= lacks ? gross : undefined;
+}
+
+/** Prepares a withdrawal to the account itself. Returns undefined if nothing is missing or the balances are too low. */
+function withdrawalOf(user: ConnectedAccount, token: Token, balances: readonly Balance[], amounts: Amounts) {
+  const { site, address } = user;
+  const gross = amounts.lacks > 0n ? amountToWithdraw(site, token, balances, amounts) : undefined;
+  if (gross === undefined) return undefined;
+  const parts = partsOf(balances, gross).map((part) => part.amount);
+  const { isFast, ...terms } = exitTerms(site, token, parts, amounts.max);
+  return {
+    isFast,
+    isTooLarge: gross > amounts.max,
+    what: amountText(gross, token),
+    terms: {
+      ...terms,
+      leaves: t("{amount} from your game balance", { amount: exactText(gross, token) }),
+      arrives: t("{amount} on {name}", { amount: terms.arrives, name: site.home.name }),
+    },
+    send: () => cashOut({ ...user, review: NO_REVIEW }, token, gross, address),
+  };
+}
+
+/** Returns a plan that withdraws the missing amount from the game balance to the account on the home chain. */
+async function withdrawalPlan(context: Context, { token: wanted, amount, held }: Target): Promise<Plan | undefined> {
+  const { user, verb, gasPrice, pending } = context;
+  const { site, address } = user;
+  const token = site.listedAt(wanted.address);
+  if (token?.asset === undefined) return undefined;
+  const isNative = token.asset === 0;
+  const [accounts, max] = await Promise.all([accountsOf(site, address), isNative ? maxInstantWithdrawal(site) : 0n]);
+  const wait: Plan["run"] = (progress) => arrival(() => balanceOf(token, address), amount, progress);
+  const soon = pending.filter(({ isMoving, holds }) => isMoving && holds !== undefined && holds.amount <= max);
+  if (held + sumIn(soon, token) >= amount) return waitingPlan(context, wait);
+
+  const balances = balancesIn(accounts, token.asset);
+  const reserve = isNative ? RESERVED_GAS * gasPrice : 0n;
+  const withdrawing = (counted: readonly Position[]) =>
+    withdrawalOf(user, token, balances, { lacks: amount - held - sumIn(counted, token), reserve, max });
+  const fast = withdrawing(soon);
+  if (fast?.isFast) {
+    const title = t("Move {amount} and {verb}", { amount: fast.what, verb });
+    return { terms: { ...fast.terms, title }, run: (progress) => fast.send().then(() => wait(progress)) };
+  }
+  const slow = withdrawing(pending);
+  if (slow === undefined) return undefined;
+  const names = {
+    amount: slow.what,
+    duration: durationText(site.network.challengeSeconds),
+    max: amountText(max, token),
+  };
+  const warning = slow.isFast
+    ? t("The rest is already on its way, and takes up to {duration}. Come back then to finish.", names)
+    : slow.isTooLarge && max > 0n
+      ? t("Fast withdrawals are limited to {max}, so this takes {duration}. Come back then to finish.", names)
+      : t("A fast withdrawal is not available, so this takes {duration}. Come back then to finish.", names);
+  return {
+    terms: { ...slow.terms, warning, title: t("Move {amount} and wait {duration}", names) },
+    isSlow: true,
+    async run() {
+      await slow.send();
+      throw new UserFacingError("PENDING", t("{amount} is on its way. Follow it on the Wallet page.", names));
+    },
+  };
+}
+
+/**
+ * Returns a plan that buys the missing tokens with the native token. If the account has too little of that on the home
+ * chain, the plan first withdraws it from the game balance.
+ */
+async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Plan | undefined> {
+  const { token, amount, held, feeWei = 0n } = shortfall;
+  const { user, verb, gasPrice } = context;
+  const { site, address } = user;
+  const quote = appsOn(site.home).find(({ wallet }) => wallet?.quotePurchase)?.wallet?.quotePurchase;
+  if (quote === undefined || token.address === ZeroAddress) return undefined;
+  const [purchase, nativeHeld] = await Promise.all([
+    quote(site, token, amount - held),
+    getNativeBalance(site.home, address),
+  ]);
+  if (purchase === undefined) return undefined;
+  const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
+  const native = { token: nativeToken, amount: purchase.costWei + feeWei + wei, held: nativeHeld };
+  const move = nativeHeld < native.amount ? await withdrawalPlan(context, native) : undefined;
+  if (move === undefined && nativeHeld < purchase.costWei) return undefined;
+  const effect = t("Buys {amount} or more for {price}", {
+    amount: amountText(purchase.minOut, token),
+    price: exactText(purchase.costWei, nativeToken),
+  });
+  if (move?.isSlow) {
+    const later = t("Once it has arrived, you can buy {symbol} with it.", { symbol: token.symbol });
+    return { ...move, terms: { ...move.terms, effect: later } };
+  }
+  return {
+    terms: {
+      title: t("Get {symbol} and {verb}", { symbol: token.symbol, verb }),
+      effect,
+      leaves: move?.terms.leaves ?? exactText(purchase.costWei, nativeToken),
+      when: move?.terms.when ?? t("Immediately, on {name}.", { name: site.home.name }),
+      fee: move?.terms.fee,
+      gas: { wei, nativeToken },
+      ...(purchase.warning && { warning: purchase.warning }),
+    },
+    async run(progress) {
+      await move?.run(progress);
+      progress.report(t("Buying {symbol}…", { symbol: token.symbol }));
+      await purchase.buy(withinGas(user, wei));
+      await arrival(() => balanceOf(token, address), amount, progress);
+    },
+  };
+}
