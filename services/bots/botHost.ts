@@ -70,11 +70,6 @@ export class BotHost {
     });
   }
 
-  /** The number of tables that this process plays. */
-  get size(): number {
-    return this.running.size;
-  }
-
   /**
    * Seats the bots that are invited to the table at a leaf. Resolves once the game has started. Anyone can call this.
    * @throws UNKNOWN_TABLE, NOT_FOR_BOTS, BOTS_BUSY or TOO_MANY_BOT_GAMES.

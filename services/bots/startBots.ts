@@ -1,4 +1,3 @@
-import { Gauge, Registry } from "prom-client";
 import * as z from "zod";
 import { BOTS_PATH } from "../../protocol/api/bots";
 import { repeat } from "../../runtime/async/loop";
@@ -35,14 +34,8 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   const bots = new Map(loadBots(config).map((bot) => [bot.owner, bot]));
   const engine = openEngine<BotsDatabase>(config.store, (error) => log.warn({ error }, "store connection failed"));
   const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock), clock, log });
-  const [app, registry] = [createHttpApi(config.proxies, log, config.tokenSecretFile), new Registry()];
-  const tables: Gauge = new Gauge({
-    name: "bots_tables",
-    help: "Tables at which this process plays for the site's bots",
-    registers: [registry],
-    collect: () => tables.set(host.size),
-  });
-  serveMetrics(app, registry);
+  const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
+  serveMetrics(app);
   const rate = new ClientRateLimit(RATE, clock);
   app.get("/health", async () => ({ alive: true }));
   app.post(BOTS_PATH, async (request) => {

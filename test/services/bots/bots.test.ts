@@ -143,7 +143,7 @@ describe("The bots' tables on PostgreSQL", () => {
     expect([await others[0].add(tableOf(1)), await others[0].claim()]).to.deep.equal([undefined, []]);
     time += LEASE_MS;
     expect((await Promise.all(others.map((each) => each.claim()))).flat()).to.have.lengthOf(1);
-    await expect(store.put("seat", "another secret")).to.be.rejected;
+    expect(await store.put("seat", "another secret").catch(() => "failed")).to.equal("failed");
     expect([await (await others[0].storeOf("1")).get("seat"), await old.claim()]).to.deep.equal(["secret", []]);
   });
 

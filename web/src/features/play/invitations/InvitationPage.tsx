@@ -118,7 +118,7 @@ function Status({ invitation, game, me }: InvitationProps & { readonly me: strin
   const [{ isReady, stage, problem }, item] = [useMeeting(invitation), useSignal("0")];
   const offered = useOffered(game, settings.seats)?.map((each) => JSON.stringify(settingsOf(each)));
   const isPlayer = [host, ...guests].some((owner) => owner === me);
-  if (stage === "sitting") return <h2 role="status">{joiningText(stage)}</h2>;
+  if (stage === "sitting") return <h2 aria-live="polite">{joiningText(stage)}</h2>;
   if (state === "started") return <Closed text={t("This game has started.")} game={game} table={table} />;
   if (state === "cancelled") return <Closed text={t("This invitation was cancelled.")} game={game} />;
   if (players && me && !isPlayer) return <Closed text={t("Someone else has accepted this invitation.")} game={game} />;
@@ -169,7 +169,7 @@ function Absent({ invitation: { players, settings }, me, status }: AbsentProps) 
       : t("Waiting for the others to open this page…");
   return (
     <>
-      <h2 role="status">{status ?? waiting}</h2>
+      <h2 aria-live="polite">{status ?? waiting}</h2>
       <p>
         {t("The game starts only when everyone is here. You can leave, and come back from your inbox.")}{" "}
         {settings.stake !== "0" && t("You are not charged until then.")}
@@ -206,7 +206,7 @@ interface ClosedProps extends Pick<InvitationProps, "game"> {
 
 const Closed = ({ text, game, table }: ClosedProps) => (
   <>
-    <h2 role="status">{text}</h2>
+    <h2 aria-live="polite">{text}</h2>
     <div class="actions">
       <a class="button primary" href={table === undefined ? `/play/${game.path}` : `/table/${table}`}>
         {table === undefined ? t("Find an opponent") : t("Open the table")}
