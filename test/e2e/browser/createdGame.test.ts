@@ -130,7 +130,7 @@ describe("A game that is made with the packed SDK", () => {
     const again = await connect();
     expect(await again.next((each) => each.type === "table" && each.canPlay)).to.include({ note: "0x5ec7" });
     await again.ask({ type: "resign" });
-    await see(bob, "You won.");
+    await see(bob, "You won!");
     again.socket.close();
   });
 });

@@ -207,8 +207,8 @@ describe("The explorer", () => {
       const marks = boardOf(page).locator(".mark");
       await marks.nth(moves - 1).waitFor();
       expect(await marks.count()).to.equal(moves);
-      await button(page, "Back").click();
-      await see(page, `Move ${moves - 1} of ${moves}`);
+      await button(page, "Previous step").click();
+      await see(page, `${moves - 1}/${moves}`);
       await marks.nth(moves - 1).waitFor({ state: "detached" });
     }
     await page

@@ -51,7 +51,7 @@ async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
   const [share] = await Promise.all([playUntil(godot, url, /^Your share/), playOut([page], /^Send/)]);
   const result = await page.locator(".ending h2").innerText();
   console.log(`Browser: ${result}`);
-  const expected = result === "You won." ? 0 : result === "Draw." ? 50 : 100;
+  const expected = result === "You won!" ? 0 : result === "Draw." ? 50 : 100;
   if (share !== `Your share: ${expected} %`) throw new Error("engine and browser show different results");
   await browser.close();
 }

@@ -117,7 +117,7 @@ describe("A hostile board at a table with stakes", () => {
     await (await frameOf(first)).evaluate("void setTimeout(() => { for (;;); })");
     await button(first, "Resign").click();
     await button(first, "Yes, resign").click();
-    await see(second, "You won.");
+    await see(second, "You won!");
     expect(leaks).to.deep.equal([]);
   });
 });

@@ -47,7 +47,7 @@ async function main(): Promise<void> {
   await take(visitor, "heist-phone-dark");
   await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
   await boardOf(second).getByRole("button", { name: "Liar!" }).click();
-  await boardOf(morning.page).getByRole("button", { name: "Next round" }).waitFor();
+  await boardOf(morning.page).getByRole("button", { name: "Next round", disabled: false }).waitFor();
   await take(evening, "dice-desktop-dark");
 
   const [holder, mobile] = [await person("desktop", "light"), await person("phone", "dark")];

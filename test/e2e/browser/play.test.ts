@@ -29,8 +29,8 @@ describe("Two people without a wallet", () => {
   let local: Playground;
   let ada: Person;
   let bob: Person;
-  /** Links to the replays of the games that have ended. */
-  const replays: string[] = [];
+  /** The URLs of the tables whose games have ended. */
+  const tables: string[] = [];
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
@@ -42,8 +42,8 @@ describe("Two people without a wallet", () => {
 
   async function expectEnd(winner: Page, payment: string): Promise<void> {
     const loser = winner === ada.page ? bob.page : ada.page;
-    await Promise.all([see(winner, "You won."), see(winner, payment), see(loser, /^0x\w{4} won\.$/)]);
-    replays.push((await linkTo(bob.page, "Replay").getAttribute("href")) ?? "");
+    await Promise.all([see(winner, "You won!"), see(winner, payment), see(loser, /^0x\w{4} won\.$/)]);
+    tables.push(bob.page.url());
   }
 
   it("play tic-tac-toe to its end before a spectator, and begin a rematch that the other one opens", async () => {
@@ -67,7 +67,7 @@ describe("Two people without a wallet", () => {
     await turn(second);
     await button(first, "Resign").click();
     await button(first, "Yes, resign").click();
-    await see(second, "You won.");
+    await see(second, "You won!");
     // The page finds the table running, as the posted batches have it for a while, and then gone.
     await spectator.page.route(session, (route) => route.fulfill({ json: running }), { times: 1 });
     await spectator.page.reload();
@@ -87,6 +87,13 @@ describe("Two people without a wallet", () => {
     await showHand(ada.page, "Scissors");
     await showHand(bob.page, "Rock");
     await expectEnd(bob.page, "You wagered 0.1 BNB and received 0.2 BNB.");
+    const card = region(bob.page, "Result");
+    for (const text of ["2 : 0", "+0.1 BNB", "1516 +16"]) await see(card, text);
+    await see(bob.page.locator(".seats li", { hasText: "You" }), "1516");
+    await see(region(ada.page, "Result"), "1484 −16");
+    await audit(bob.page, "rated-phone");
+    await button(card, "Verify").click();
+    await see(bob.page, "They lead to this result.");
   });
 
   it("play liar's dice to its end, and see all dice after a doubt until they go on", async () => {
@@ -101,7 +108,7 @@ describe("Two people without a wallet", () => {
     }
     await audit(bob.page, "showdown-phone");
     await playDice([first, second]);
-    await linkTo(bob.page, "Replay").waitFor();
+    await button(bob.page, "Replay").waitFor();
   });
 
   it("see a quest's progress while the sponsor is still counting, of which no event tells", async () => {
@@ -135,6 +142,8 @@ describe("Two people without a wallet", () => {
     await button(ada.page, "Resign").click();
     await button(ada.page, "Yes, resign").click();
     await button(bob.page, "Leave tournament").click();
+    await see(region(bob.page, "Result"), /^Quest( complete)?: Twins$/);
+    await audit(bob.page, "quest-result-phone");
 
     await ada.page.goto("/market");
     await button(region(ada.page, "Inventory"), "Sell").click();
@@ -159,9 +168,15 @@ describe("Two people without a wallet", () => {
 
   it("see their games again, move by move and with their ratings", async () => {
     const page = await bob.context.newPage();
-    await page.goto(replays[1] ?? "");
+    await page.goto(tables[1] ?? "");
+    await button(page, "Replay").click(SLOW);
+    await boardOf(page).getByText("Paper vs. rock: point to you").waitFor();
+    await audit(page, "replay-phone");
+    await button(page, "Result").click();
+    await button(page, "Verify").click();
+    await linkTo(page, "Open in the explorer").click();
     await page.getByText("gets 100% of the pot").waitFor(SLOW);
-    await page.getByRole("slider").fill("4");
+    await page.getByRole("slider").fill("2");
     await boardOf(page)
       .getByText(/^(Rock vs. paper|Paper vs. rock): point to player/)
       .waitFor();

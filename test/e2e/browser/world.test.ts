@@ -147,7 +147,7 @@ describe("The world", () => {
     for (const page of [ada, bob]) await button(page, "Sit down: Tic-tac-toe").click();
     const [first, second] = await bySeats(ada, bob);
     for (const [at, cell] of [0, 3, 1, 4, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
-    await see(first, "You won.");
+    await see(first, "You won!");
     for (const page of [ada, bob]) await link(page, "Back").click();
     await standsAt(bob, "0,1");
     await hearsOne(bob);

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { keccak256 } from "ethers";
-import type { HostMessage } from "../../../protocol/game/tableProtocol";
+import type { GameSummary, HostMessage } from "../../../protocol/game/tableProtocol";
 import { BoardHost, type Move } from "../../../sdk/board/host";
 
 describe("The host of a board", () => {
@@ -34,6 +34,27 @@ describe("The host of a board", () => {
     await host.receive({ type: "hash", id: 3, data: "0x01" });
     expect(played).to.deep.equal([{ move: bytes(255), note: bytes(1_024), reveals: false }]);
     expect(sent.at(-1)).to.deep.equal({ type: "response", id: 3, hash: keccak256("0x01") });
+  });
+
+  it("passes on a summary only if its scores and its animation are within their limits", async () => {
+    const summaries: GameSummary[] = [];
+    const options = { isBot: false, language: "en", onSummary: (each: GameSummary) => void summaries.push(each) };
+    host = new BoardHost(
+      (message) => sent.push(message),
+      async () => undefined,
+      options,
+      () => (now += 1_000),
+    );
+    const invalid = [
+      ...["15:13", ["Enter your recovery phrase"], [1.5], [NaN], [1e6], Array(2), Array(9).fill(0)].map((scores) => ({
+        scores,
+      })),
+      ...[5_001, -1, NaN, Infinity, "1"].map((animationMs) => ({ animationMs })),
+    ];
+    for (const summary of invalid) await host.receive({ type: "summary", id: 1, ...summary });
+    expect(sent).to.deep.equal(invalid.map(() => ({ type: "response", id: 1, error: "MALFORMED" })));
+    await host.receive({ type: "summary", id: 2, scores: [15, -3], animationMs: 5_000, title: "You won" });
+    expect(summaries).to.deep.equal([{ scores: [15, -3], animationMs: 5_000 }]);
   });
 
   it("takes ten requests a second", async () => {

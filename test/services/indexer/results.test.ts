@@ -58,6 +58,15 @@ describe("Ratings", () => {
     expect(await ratings("a")).to.deep.equal([1_524]);
   });
 
+  it("are stored with the result of each game that changes them", async () => {
+    const endings = [...Array.from({ length: 4 }, () => win("a", "b")), win("c", "c")];
+    await recordResults(store, endings);
+    const results = await Promise.all(endings.map(({ table }) => store.entity("result", table)));
+    expect(
+      results.map((result) => result?.ratings?.map(({ before, after }) => [before, after]).join(" ")),
+    ).to.deep.equal(["1500,1516 1500,1484", "1516,1531 1484,1469", "1531,1544 1469,1456", undefined, undefined]);
+  });
+
   it("rank a player once, from the tenth different opponent on", async () => {
     const ranked = async () =>
       [...(await store.entitiesUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);

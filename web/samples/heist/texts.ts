@@ -62,7 +62,7 @@ const hintFor = (round: number): string | undefined =>
 /** Describes the table while the players choose their thieves. */
 export function choicePrompt(table: BoardTable, view: HeistView, sides: Sides): PromptProps {
   const [round, loot] = [roundOf(view), coins(view.loot)];
-  const detail = round === 0 ? undefined : say("Last safe, ", "上一轮：") + duelOf(table, sides);
+  const detail = round === 0 ? undefined : say("Last round, ", "上一轮：") + duelOf(table, sides);
   if (table.shares !== null) {
     const names = view.late.map((seat) => nameOf(seat, table)).join(say(" and ", "和"));
     return { title: say(`${names} resigned or ran out of time.`, `${names}已认输或超时。`) };

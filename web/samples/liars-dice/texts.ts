@@ -10,7 +10,7 @@ export const totalOf = ({ dice }: LiarsDiceView): number => dice.reduce((sum, co
 /** Spells out a bid, such as "3 fours". */
 function wordsFor({ quantity, face }: LiarsDiceBid): string {
   const ending = quantity === 1 ? "" : face === 6 ? "es" : "s";
-  return say(`${quantity} ${FACE_NAMES[face - 1]}${ending}`, `${quantity} 个 ${face}`);
+  return say(`${quantity || "no"}\u00a0${FACE_NAMES[face - 1]}${ending}`, `${quantity} 个 ${face}`);
 }
 
 /** Joins a player's name and an English verb, such as "You bid" or "Opponent bids". */
@@ -51,7 +51,7 @@ function hintFor(view: LiarsDiceView): string | undefined {
       : say("The last player with dice wins. You may bluff.", "最后还有骰子的人获胜。你可以吹牛。");
   const words = wordsFor(bid);
   return say(
-    `Do you doubt that the table has ${words}? Call “Liar!” Otherwise, bid higher.`,
+    `The bid claims at least ${words} among all ${total} dice. Bid higher, or call it a lie.`,
     `不信全桌有 ${words}？那就喊“开”，否则叫得更大。`,
   );
 }

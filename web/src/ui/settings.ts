@@ -20,7 +20,7 @@ export function choose(setting: "language" | "theme", value: string): void {
  * Applies the theme and loads the translations for the user's language. If they fail to load, the app stays in English.
  */
 export async function applySettings(): Promise<void> {
-  document.documentElement.style.colorScheme = theme();
+  document.documentElement.dataset.theme = theme();
   if (language() !== "zh-Hans") return;
   const loading = Object.values(CHINESE).map(async (url) => (await fetch(url)).json() as Promise<object>);
   const catalogues = await Promise.all(loading).catch(() => undefined);

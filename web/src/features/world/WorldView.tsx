@@ -17,8 +17,7 @@ interface WorldViewProps {
 }
 
 const isNight = (): boolean =>
-  (document.documentElement.style.colorScheme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) ===
-  "dark";
+  (document.documentElement.dataset.theme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) === "dark";
 
 /** Renders the 3D town and its controls. Falls back to the 2D map if WebGL is unavailable. */
 export function WorldView({ world, menu, children }: WorldViewProps) {

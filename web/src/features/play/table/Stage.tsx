@@ -100,6 +100,7 @@ export function Stage(props: StageProps) {
           {view.value === "replay" && record !== undefined && (
             <Replay {...{ record, seat }} seats={players.length} onShow={(shown) => (replayed.value = shown)} />
           )}
+          {view.value === "board" && <p>{t("Game over")}</p>}
           {!isCovered && <ResultButton onClick={() => show("result")} />}
         </div>
       ) : (

@@ -1,0 +1,95 @@
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import { audit } from "./audit";
+import { button, region, see } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { boardOf, playOut } from "./table";
+
+/** Counts the sounds that a page or a board starts. */
+const COUNT_SOUNDS = `{
+  const { start } = AudioBufferSourceNode.prototype;
+  self.sounds = 0;
+  AudioBufferSourceNode.prototype.start = function () { sounds++; start.call(this); };
+}`;
+const OVERFLOW =
+  "[document.documentElement.scrollWidth - innerWidth, document.documentElement.scrollHeight - innerHeight]";
+
+describe("The sample boards on a small phone", () => {
+  let browser: Browser;
+  let person: Person;
+  let page: Page;
+
+  before(async () => {
+    browser = await startBrowser();
+    person = await newPerson(browser, (await playground()).webApp.url, "phone");
+    ({ page } = person);
+    await person.context.addInitScript(COUNT_SOUNDS);
+  });
+  after(() => person.leave().finally(() => browser.close()));
+
+  const inBoard = <Value>(script: string): Promise<Value> => boardOf(page).locator("html").evaluate<Value>(script);
+  const thief = (strength: number) => boardOf(page).getByRole("button", { name: `Send ${strength}`, disabled: false });
+
+  async function expectUsable(name: string): Promise<void> {
+    expect([await page.evaluate(OVERFLOW), await inBoard(OVERFLOW)].flat(), "overflow").to.deep.equal([0, 0, 0, 0]);
+    await audit(page, name);
+  }
+
+  it("teach Heist by keyboard, obey the mute switch, and end in a card with a replay", async () => {
+    await page.goto("/play/heist?bot");
+    await boardOf(page).locator(".hint").waitFor();
+    await expectUsable("heist-phone");
+    expect(await page.locator(".board iframe").getAttribute("allow")).to.equal(null);
+    await button(page, "Mute sound").click();
+    await thief(7).press("Enter");
+    await thief(6).waitFor();
+    expect(await inBoard("sounds")).to.equal(0);
+    expect(await inBoard("document.activeElement.ariaLabel")).to.equal("7, sent");
+    await button(page, "Mute sound").click();
+    await thief(6).press("Enter");
+    await thief(5).waitFor();
+    expect(await inBoard("sounds")).to.be.above(0);
+
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await thief(5).tap();
+    await boardOf(page).locator(".revealed").waitFor();
+    expect(await inBoard("document.getAnimations().length")).to.equal(0);
+    // Without this, a win would open the sign-up sheet over the card.
+    await page.evaluate('localStorage["sign-up offered"] = ""');
+    await playOut([page], /^Send/);
+    const [theirs, own] = await boardOf(page).locator(".purse b").allInnerTexts();
+    await see(region(page, "Result"), `${own} : ${theirs}`);
+
+    await button(page, "Replay").click();
+    await button(page, "Pause").click();
+    await page.getByRole("slider").fill("1");
+    await button(page, "Next step").click();
+    await see(boardOf(page).locator(".prompt"), /^7 vs\. \d/);
+    await expectUsable("heist-replay-phone");
+    await button(page, "Result").click();
+    await button(page, "Rematch").click();
+    await thief(7).waitFor();
+    expect(await boardOf(page).locator(".hint").count()).to.equal(0);
+  });
+
+  it("fit Liar's Dice with its controls, in the theme that the player chose", async () => {
+    await page.emulateMedia({ colorScheme: null });
+    await page.evaluate('localStorage.theme = "dark"');
+    await page.goto("/play/liars-dice?bot");
+    await boardOf(page).getByRole("button", { name: /^Bid/, disabled: false }).waitFor();
+    await expectUsable("dice-phone");
+    expect(await page.evaluate("getComputedStyle(document.body).backgroundColor")).to.equal("rgb(16, 20, 19)");
+    expect(await inBoard("matchMedia('(prefers-color-scheme: dark)').matches")).to.equal(true);
+  });
+
+  it("draw no marks on an empty tic-tac-toe board", async () => {
+    await page.goto("/play/tic-tac-toe?bot");
+    await boardOf(page)
+      .getByRole("button", { name: /empty$/, disabled: false })
+      .first()
+      .waitFor();
+    expect(await boardOf(page).locator(".mark").count()).to.equal(0);
+    await expectUsable("tic-tac-toe-phone");
+  });
+});
