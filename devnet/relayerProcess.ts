@@ -13,6 +13,8 @@ export interface ProcessPlace {
   readonly directory: string;
   /** A module that each thread loads before the program. It can read the process's folder from `PROCESS_DIRECTORY`. */
   readonly preload?: string | undefined;
+  /** Additional environment variables. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 /** A relayer process. */
@@ -96,7 +98,7 @@ interface Running {
 }
 
 async function run(
-  { name, url, directory, preload }: ProcessPlace,
+  { name, url, directory, preload, env }: ProcessPlace,
   [executable = "", ...args]: readonly string[],
   died: () => void,
 ): Promise<Running> {
@@ -105,7 +107,7 @@ async function run(
   const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
   const child = spawn(executable, args, {
     cwd: REPOSITORY,
-    env: { ...process.env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
+    env: { ...process.env, ...env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
     stdio: ["ignore", "pipe", "pipe"],
   });
   const log = createWriteStream(logPath, { flags: "a" });

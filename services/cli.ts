@@ -45,18 +45,27 @@ withConfig("proxy")
   .action(async ({ config }: { readonly config: string }) => {
     const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config, process.env);
     const { startProxy } = await import("./proxy/startProxy");
+    const { proxyReport, withMachineReport } = await import("./supervisor/machineReport");
+    const report = settings.layout.machine && proxyReport(config, settings.tokenSecretFile);
     process.exitCode = await serve({ operator: "proxy", level: "info" }, async (log) => {
-      const started = await startProxy(settings, systemClock, log);
+      // On a machine with other roles, the supervisor serves the report.
+      const served = settings.layout.roles.every((role) => role === "proxy") ? report : undefined;
+      const started = await withMachineReport(settings.layout, served, log, () =>
+        startProxy(settings, systemClock, log),
+      );
       log.info({ origin: settings.haproxy.origin }, "proxy started");
       return started;
     });
   });
 
 add("run", "run the preflight checks, then start and supervise all services", async (site, yes) => {
+  const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
+  const report = site.layout.machine && (await machineReport(site));
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);
   const { supervise } = await import("./supervisor/supervise");
   return serve({ operator: "site", level: site.logLevel }, async (log, output) => {
-    const started = await supervise(site, { clock: systemClock, log, write: (line) => output.write(line) });
+    const start = () => supervise(site, { clock: systemClock, log, write: (line) => output.write(line) });
+    const started = await withMachineReport(site.layout, report, log, start);
     log.info({ address: started.address }, "site started");
     return started;
   });

@@ -51,6 +51,12 @@ chains:
 # environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file.
 # e.g. postgres: postgres://user:password@host:5432/database
 
+# The machines that run this site together, all with this same file. `address` is an IP address in your private network.
+# The role `proxy` faces the internet, `sequencer` runs a sequencer, and `web` runs all other services. The first web
+# machines can each have a `keeper` with its own `sender`. A machine finds its entry by its network interfaces, or by
+# the environment variable SITE_MACHINE. See docs/guides/operate/several-machines.md.
+# e.g. machines: [{ address: 10.0.0.1, roles: [proxy, web, sequencer] }, { address: 10.0.0.2, roles: [web, sequencer] }]
+
 # Maximum wager at a table. Players choose between a free table, a fast table whose wager is also limited by the
 # sequencer's `fastStakes`, and a table with this wager and one hour per move.
 # stake: 0.001
@@ -96,6 +102,9 @@ web:
   # tokenDifficulty: 5000
   # Number of client tokens that one IP address can buy per day at that difficulty. Further ones are ten times harder.
   # tokensPerIp: 200
+  # Maximum number of WebSockets for live updates, and again for the lobby, on each machine. The default is 2000. If you
+  # raise it, raise `proxy.connections` in proportion.
+  # e.g. sockets: 4000
   # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
   # e.g. airdrops: rounds
   # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
@@ -112,11 +121,8 @@ proxy:
   # e.g. host: 203.0.113.5
   # Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.
   # e.g. monitorPort: 7489
-  # The web server and, optionally, a standby that takes over while the first is down. Defaults to this site's own.
-  # e.g. sites: ["10.0.0.2:7480", "10.0.0.1:7480"]
-  # Address of your own sequencer, if it runs on another machine. Never enter another operator's sequencer here,
-  # because it would receive your visitors' tokens.
-  # e.g. sequencer: 10.0.0.3:7482
+  # Maximum number of connections. The limits on requests and WebSockets to the services grow with it.
+  # connections: 9000
   # How lego obtains the certificate. `email` is the contact for the certificate authority, and defaults to hostmaster
   # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
   # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
@@ -141,6 +147,12 @@ sequencer:
   # e.g. port: 7482
   # IP addresses of other sites that use this sequencer. They are trusted to report their visitors' IP addresses.
   # proxies: []
+  # PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Use a separate database and
+  # user. The environment variable SEQUENCER_DATABASE_URL overrides this setting.
+  # e.g. postgres: postgres://sequencer:password@host:5432/sequencer
+  # URL at which the other services reach the sequencer. On several machines, it defaults to a port of the local reverse
+  # proxy, twelve above `web.port`, which leads to the current leader. Set it to use your own load balancer instead.
+  # e.g. url: http://10.0.0.9:7482
 
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:
@@ -148,7 +160,8 @@ indexer:
   # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP
   # address can send six times as many requests.
   requestsPerSecond: 20
-  # Set this to false to only serve requests from a database that another site's indexer fills.
+  # Set this to false to only serve requests from a database that another site's indexer fills. With `machines`, only
+  # the first two web machines follow.
   # follow: true
   # Interval between polls of the chains, in milliseconds.
   # pollMs: 1000
@@ -163,6 +176,7 @@ sponsor:
   sender: { keystore: keys/sponsor.json, passwordFile: keys/sponsor.password }
   # e.g. port: 7484
   # Separate PostgreSQL database and user for the sponsor. Anyone who can write to its tables can spend its balance.
+  # The environment variable SPONSOR_DATABASE_URL overrides this setting.
   # e.g. postgres: postgres://sponsor:password@host:5432/sponsor
   # Maximum number of accounts that the sponsor opens per day, in total and for one IP address. Each costs one wei.
   # dailyAccounts: 10000

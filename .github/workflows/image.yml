@@ -46,6 +46,7 @@ jobs:
         run: |
           cp ops/alertmanager/alertmanager.example.yml alertmanager.yml
           docker compose --file compose.site.yaml config --quiet
+          docker compose --file compose.site.yaml --file compose.machines.yaml config --quiet
           docker compose run --rm --entrypoint amtool alertmanager check-config /etc/alertmanager/alertmanager.yml
           docker compose run --rm --workdir /etc/prometheus --entrypoint promtool prometheus check config prometheus.yml site.yml
           docker compose run --rm --workdir /etc/prometheus --entrypoint promtool prometheus test rules alerts.test.yml

@@ -1585,6 +1585,32 @@ tests:
       - eval_time: 20m
         alertname: ProxyDown
         exp_alerts: []
+  - name: MachineDown fires
+    interval: 1m
+    input_series:
+      - series: haproxy_server_status{job="proxy",instance="site",proxy="first_web_sockets",server="web2",state="DOWN"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MachineDown
+        exp_alerts:
+          - exp_labels:
+              { severity: critical, job: proxy, instance: site, proxy: first_web_sockets, server: web2, state: DOWN }
+            exp_annotations:
+              summary: The web server of one of the site's machines (web2) is down
+              runbook: docs/guides/operate/runbook.md#machinedown
+  - name: MachineDown is silent
+    interval: 1m
+    input_series:
+      - series: haproxy_server_status{job="proxy",instance="site",proxy="first_web_sockets",server="web2",state="DOWN"}
+        values: 0+0x240
+      # The proxy counts a standby sequencer as down.
+      - series: haproxy_server_status{job="proxy",instance="site",proxy="leader",server="sequencer2",state="DOWN"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MachineDown
+        exp_alerts: []
   - name: CertificateExpiring fires
     interval: 1m
     input_series:

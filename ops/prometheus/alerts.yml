@@ -570,6 +570,15 @@ groups:
         annotations:
           summary: "Prometheus cannot reach the site's reverse proxy"
           runbook: docs/guides/operate/runbook.md#proxydown
+      - alert: MachineDown
+        expr: >-
+          haproxy_server_status{proxy="first_web_sockets", state="DOWN"} == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The web server of one of the site's machines ({{ $labels.server }}) is down"
+          runbook: docs/guides/operate/runbook.md#machinedown
       - alert: CertificateExpiring
         expr: >-
           proxy_certificate_expiry_timestamp_seconds - time() < 10 * 86400

@@ -87,7 +87,7 @@ export interface SocketSettings {
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
   /** Optional overrides for the default limits. */
-  readonly maxConnections?: number;
+  readonly maxConnections?: number | undefined;
   readonly capacity?: ClientCapacity;
   readonly maxBuffered?: number;
   readonly lane?: SocketLane;

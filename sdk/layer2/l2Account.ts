@@ -134,6 +134,11 @@ export function payable(amount: bigint): bigint {
  * ```
  */
 export class L2Account {
+  /**
+   * How long a transaction is sent again if the sequencer is unavailable, in milliseconds. The default outlasts a
+   * failover or a restart of the sequencer. Set it to 0 to send each transaction only once.
+   */
+  resendMs = 60_000;
   private readonly queue = new Mutex();
   private readonly sender: L2Sender;
 
@@ -149,7 +154,7 @@ export class L2Account {
     readonly index: number,
     private readonly signer: L2Signer,
   ) {
-    this.sender = new L2Sender(sequencer, index, signer);
+    this.sender = new L2Sender(sequencer, index, signer, this);
   }
 
   /**
@@ -500,6 +505,9 @@ export class L2Account {
 
   /**
    * Signs any transaction with the next nonce and submits it to the sequencer.
+   *
+   * After a network error, a timeout or HTTP status 502, 503 or 504, the same signed bytes are sent again for up to
+   * `resendMs`. They can be executed only once, and a sequencer that has already executed them returns their receipt.
    *
    * A transaction that was rejected or got no response can still be executed later, because the sequencer has its
    * signature. This client therefore signs the next transaction with the same nonce, so that only one of the two can be

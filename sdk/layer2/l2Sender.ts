@@ -21,6 +21,7 @@ interface SignedAs extends SignerAccount {
 }
 
 const ACCOUNT = "account";
+const RESEND_PAUSE_MS = 500;
 
 /**
  * Signs and submits one account's transactions. It tracks nonces so that a dishonest sequencer cannot get both a
@@ -41,6 +42,7 @@ export class L2Sender {
     private readonly sequencer: SequencerApi,
     private readonly index: number,
     private readonly signer: L2Signer,
+    private readonly settings: { readonly resendMs: number },
   ) {}
 
   /** Signs a transaction and submits it to the sequencer. It throws the same errors as `L2Account.send`. */
@@ -86,16 +88,29 @@ export class L2Sender {
     throw new SdkError("NONCE_MOVED", { context: { hash: before.hash, nonce: before.nonce } });
   }
 
+  /** Submits a transaction, and resends the same bytes for up to `resendMs` while its outcome is unknown. */
   private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
     const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
-    const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
-      if (cause instanceof SdkError) throw new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
-      throw cause;
-    });
-    if (result !== undefined && "status" in result) return result;
-    // The rejection may mean that the cached leaves are out of date.
-    this.known.clear();
-    throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
+    const until = performance.now() + this.settings.resendMs;
+    let unknown: SdkError | undefined;
+    do {
+      if (unknown) await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
+      const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
+        if (!(cause instanceof SdkError)) throw cause;
+        const error = new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
+        if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503) unknown = error;
+        else if (!unknown) throw error;
+        return [];
+      });
+      if (result === undefined) continue;
+      if ("status" in result) return result;
+      // The rejection may mean that the cached leaves are out of date.
+      this.known.clear();
+      // An earlier attempt may have used the nonce, so this does not prove that the transaction failed.
+      if (unknown && result.error === "NONCE_USED") break;
+      throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
+    } while (performance.now() < until);
+    throw unknown;
   }
 
   async sign(unsigned: Transaction, leafContext: LeafContext, { slot, ...account }: SignedAs): Promise<Uint8Array> {

@@ -254,6 +254,8 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
     indexer: { ...indexer, follow: indexer.follow && layout.follows },
   };
+  if (layout.roles.every((role) => role === "proxy"))
+    throw configError(["machines: this machine has only the role proxy, so it runs only `site proxy`."]);
   if (layout.webServers.length > 1 && file.postgres === undefined)
     throw configError(["postgres: several web machines need a shared database. Set this, or set DATABASE_URL."]);
   return { file, layout };

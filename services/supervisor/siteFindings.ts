@@ -15,6 +15,7 @@ import { fallbackWarnings } from "../../relayer/app/hardForks";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
+import { peerFindings } from "./peerFindings";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteConfig } from "./siteConfig";
@@ -167,6 +168,7 @@ export async function statusFindings(site: SiteConfig, signal: AbortSignal): Pro
   const report = await siteReport(site);
   return [
     ...(await serviceFindings(site, report)),
+    ...(await peerFindings(site)),
     ...(await fallbackFindings(site)),
     ...(report && site.sequencer ? [await timeoutsFinding(await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await checkFindings(site, signal)),
@@ -179,6 +181,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
   const report = await siteReport(site);
   return [
     ...(await (report === undefined ? machineFindings(site) : serviceFindings(site, report))),
+    ...(await peerFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
     await quorumFinding(site, signal),

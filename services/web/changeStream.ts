@@ -34,7 +34,12 @@ const topicList = z
  */
 export function addChangeStream(
   app: FastifyInstance,
-  { indexer, sequencer, proxies }: Pick<WebConfig, "indexer" | "sequencer" | "proxies">,
+  {
+    indexer,
+    sequencer,
+    proxies,
+    sockets: maxConnections,
+  }: Pick<WebConfig, "indexer" | "sequencer" | "proxies" | "sockets">,
 ): void {
   const [topicsOf, pagesOf] = [new Map<number, readonly string[]>(), new Map<string, Set<number>>()];
   const forget = (page: number): void => {
@@ -51,7 +56,7 @@ export function addChangeStream(
     for (const topic of topics) pagesOf.set(topic, (pagesOf.get(topic) ?? new Set<number>()).add(page));
     await delay(PAUSE_MS);
   };
-  const settings = { path: CHANGES_PATH, maxBytes: 80 * MAX_TOPICS, proxies };
+  const settings = { path: CHANGES_PATH, maxBytes: 80 * MAX_TOPICS, proxies, maxConnections };
   const sockets = new SocketServer(app.server, settings, { received, closed: forget });
   const changed = new Map<string, Change>();
   const flush = (): void => {

@@ -26,8 +26,9 @@ export class SequencerFeed {
   private readonly followed = new Set<string>();
   /** The subscription request that is awaiting a response. */
   private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: readonly string[] } | undefined;
-  /** Topics that were subscribed when the connection was lost, and whose changes may have been missed. */
+  /** Topics that were wanted while the connection was lost, and whose changes may have been missed. */
   private missed = new Set<string>();
+  private wasLost = false;
 
   constructor(
     private readonly sequencer: string,
@@ -41,6 +42,7 @@ export class SequencerFeed {
     const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
     const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
     const idleTimer = setTimeout(() => socket.terminate(), IDLE_TIMEOUT_MS).unref();
+    socket.on("open", () => (this.missed = new Set(this.wasLost ? this.wanted.keys() : [])));
     socket.on("ping", () => idleTimer.refresh());
     socket.on("error", () => socket.terminate());
     socket.on("message", (data) => {
@@ -52,7 +54,7 @@ export class SequencerFeed {
     });
     socket.on("close", () => {
       clearTimeout(idleTimer);
-      if (this.followed.size > 0) this.missed = new Set(this.followed);
+      this.wasLost = true;
       this.followed.clear();
       this.socket = this.asked = undefined;
     });

@@ -14,6 +14,7 @@ export const webSettings = z.strictObject({
   appDirectory: z.string().min(1).optional(),
   callsPerSecond: z.int("expected a whole number").min(3, "must be at least 3").default(20),
   totalCallsPerSecond: z.int("expected a whole number").min(20, "must be at least 20").default(TOTAL_CALLS_PER_SECOND),
+  sockets: z.int("expected a whole number").min(100, "must be at least 100").optional(),
   passkeyDomain: z
     .string()
     .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "expected a domain in lower case, such as example.com")

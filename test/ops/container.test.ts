@@ -92,6 +92,16 @@ describe("The containers of a site", () => {
   });
 });
 
+describe("compose.machines.yaml", () => {
+  it("extends the site's containers with documented variables, and gives the proxy no database", async () => {
+    const [{ services }, site] = [await compose("compose.machines.yaml"), await compose("compose.site.yaml")];
+    expect(site.services).to.include.keys(Object.keys(services));
+    const guide = await readFile("docs/guides/operate/several-machines.md", "utf8");
+    for (const name of Object.keys(services.site?.environment ?? {})) expect(guide).to.include(`\`${name}\``);
+    expect(services.proxy?.environment).to.have.all.keys("SITE_MACHINE");
+  });
+});
+
 for (const { file, guide, open } of FILES)
   describe(file, () => {
     const documented = (): Promise<string> => readFile(guide, "utf8");

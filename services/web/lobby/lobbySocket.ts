@@ -61,7 +61,7 @@ type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
  */
 export function addLobby(
   app: FastifyInstance,
-  config: Upstreams & Pick<WebConfig, "proxies">,
+  config: Upstreams & Pick<WebConfig, "proxies" | "sockets">,
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
@@ -93,7 +93,7 @@ export function addLobby(
   };
   const sockets = new SocketServer(
     app.server,
-    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies },
+    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies, maxConnections: config.sockets },
     { opened, received, closed },
   );
   const timer = setInterval(() => {

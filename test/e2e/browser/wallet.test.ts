@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { Wallet, dataSlice, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, Locator, Page, Route } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
@@ -383,6 +383,12 @@ describe("A holder with an installed wallet", () => {
 
     await fillSend("BNB on Layer 2", wallet.key.address, "0.123456789012345678", own);
     await act(button(own, /^Send/));
+    // The response is lost, and the sequencer has forgotten the receipt by the time that the transaction is resent.
+    const forget = async (route: Route): Promise<void> => {
+      const text = await (await route.fetch()).text();
+      await route.fulfill({ body: text.replace(/"status":"\w+"/, '"error":"NONCE_USED","message":""') });
+    };
+    await own.route("**/rollup/transactions", forget, { times: 1 });
     await own.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await own.getByLabel("Amount").fill("0.1");
     await pay(button(own, /^Send/));

@@ -13,12 +13,11 @@ import { writeKeystore } from "../../../runtime/config/keystore";
 import type { SiteReport } from "../../../services/supervisor/supervise";
 import { Terminal } from "../../support/processes/terminal";
 import { holdLesson } from "../../support/scenes/classroom";
-import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { expectAccessible } from "../browser/audit";
 import { SLOW, cashOut } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
-import { mark, meet, playDice } from "../browser/table";
+import { meet, playDice } from "../browser/table";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const MAX_COMMANDS = 20;
@@ -54,8 +53,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
   const terminals = new Map<string, Terminal>();
   const variables: Record<string, string | number> = { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
   let proxy: object;
-  let [first, second, provider, browser] = [] as unknown as [number, number, JsonRpcProvider, Browser];
-  let postgres: LocalPostgres | undefined;
+  let [first, provider, browser] = [] as unknown as [number, JsonRpcProvider, Browser];
   let people: [Person, Person];
 
   function terminal(command: string, more: object = {}): Terminal {
@@ -108,11 +106,9 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     writeFileSync(join(folder, "password"), "secret", { mode: 0o600 });
     await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
     first = await freePorts(21_000);
-    second = await freePorts(first + SITE_PORTS);
     const [port, { certificate, ca }] = [await freePort(), selfSignedCertificate(folder)];
     // Nothing listens beyond this machine, and no certificate authority is asked.
-    const sites = [second, first].map((each) => `127.0.0.1:${each}`);
-    proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate, sites };
+    proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate };
     Object.assign(variables, {
       // The endpoint ignores the path, so a second URL can stand in for a second provider.
       ...{
@@ -136,7 +132,6 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     await browser?.close();
     provider?.destroy();
     for (const each of [...terminals.values()].reverse()) await each.interrupt();
-    await postgres?.stop();
   });
 
   it("lead from a clone and 2 tBNB to a site with four operators, without a copied address", async () => {
@@ -200,6 +195,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     console.log(`      from "Withdraw" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
     await expectAccessible(ada);
     expect(await provider.getBalance(receiver)).to.equal(promised);
+    for (const person of people) await person.leave();
   });
 
   it("let thirty players at one IP address sign up, chat and play with the default limits [WEB-6]", async () => {
@@ -207,60 +203,5 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     const school = { origin: `https://${variables.DOMAIN}`, ca, address: "127.0.0.1" };
     const lesson = await holdLesson(school, 30, AbortSignal.timeout(START_MS));
     expect(lesson).to.deep.equal({ signedUp: 30, chatted: 30, played: 30 });
-  });
-
-  it("lose neither a game nor a cash-out if one of two sites on one PostgreSQL is killed", async () => {
-    postgres = await startPostgres();
-    variables.DATABASE_URL = await postgres.createDatabase("site");
-    await terminals.get("npm run site -- run ")?.interrupt();
-    const file = parse(readFileSync(join(folder, "site.yaml"), "utf8")) as { readonly web: object };
-    const own = {
-      directory: "data/second",
-      web: { ...file.web, port: second },
-      sequencer: `http://127.0.0.1:${first + 2}`,
-    };
-    writeFileSync(join(folder, "second.yaml"), stringify({ ...file, ...own }));
-    const startSecond = (): Terminal => {
-      const started = terminal("exec node dist/bin/site.js run --config second.yaml");
-      terminals.set("second", started);
-      return started;
-    };
-    // The second site is the proxy's first choice, and its sponsor is the one that sends.
-    let doomed = startSecond();
-    await doomed.says('"kind":"sending"');
-    terminals.set("first", terminal("npm run site -- run"));
-    await Promise.all([first, second].map(ready));
-
-    // An account gets only one gift, and one of the first two players has withdrawn it.
-    for (const person of people) await person.leave();
-    const origin = `https://${variables.DOMAIN}`;
-    people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
-    const [ada, bob] = await meet(people[0].page, people[1].page, "tic-tac-toe");
-    await mark(ada, 0);
-    await mark(bob, 4);
-    await doomed.kill();
-    for (const [page, cell] of [
-      [ada, 1],
-      [bob, 8],
-      [ada, 2],
-    ] as const)
-      await mark(page, cell);
-    await ada.getByText("You wagered 0.001 tBNB and received 0.002 tBNB.").waitFor();
-
-    // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
-    doomed = startSecond();
-    await ready(second);
-    const sponsor = (await report(first))?.services.sponsor?.pid ?? NaN;
-    // Paused first: its successor could start before the lease has run out, and win it.
-    process.kill(sponsor, "SIGSTOP");
-    await doomed.says('"kind":"sending"').finally(() => process.kill(sponsor, "SIGKILL"));
-    await ready(first);
-    expect(await metrics(first)).to.contain('site_service_restarts_total{service="sponsor"} 1');
-    const receiver = Wallet.createRandom().address;
-    const [, promised] = await cashOut(bob, receiver);
-    await doomed.kill();
-    await bob.getByText("Paid", { exact: true }).waitFor(SLOW);
-    expect(await provider.getBalance(receiver)).to.equal(promised);
-    for (const person of people) await person.leave();
   });
 });

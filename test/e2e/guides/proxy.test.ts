@@ -121,22 +121,28 @@ const sendHttp2 = (session: ClientHttp2Session, headers: OutgoingHttpHeaders, bo
 const times = <Result>(count: number, each: (index: number) => Result): Result[] =>
   Array.from({ length: count }, (_, index) => each(index));
 
-/** Starts a server that responds with its name and the request's headers, and holds requests whose URL has `hold`. */
+/**
+ * Starts a server that responds with its name and the request's headers, and holds requests whose URL has `hold`. While
+ * `state.isUp` is false, it responds with 503 but keeps its WebSockets open.
+ */
 async function startUpstream(name: string) {
   const held: ServerResponse[] = [];
+  const state = { isUp: true };
   const server = createServer(({ url = "", headers }, response) => {
-    if (url.includes("hold")) held.push(response);
+    if (!state.isUp) response.writeHead(503).end();
+    else if (url.includes("hold")) held.push(response);
     else response.setHeader("set-cookie", "a=b").end(JSON.stringify({ name, headers }));
   });
   new WebSocketServer({ server }).on("connection", (socket) => socket.on("message", () => socket.send(name)));
   await once(server.listen(0, "127.0.0.1", 4_096), "listening");
-  return { server, held, host: `127.0.0.1:${(server.address() as AddressInfo).port}` };
+  return { server, held, state, host: `127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-// With two sites, the response to an honest request shows whether the proxy considers the first one down.
+// With two sites, the response to an honest request shows whether the proxy considers this address's site down.
 describe("Two sites behind ops/haproxy.cfg", () => {
   let sites: Awaited<ReturnType<typeof startSite>>[];
   let proxy: LocalProxy;
+  let usual: unknown;
 
   /** Returns the name of the site that serves an honest visitor. */
   const servingSite = async (): Promise<unknown> =>
@@ -146,6 +152,7 @@ describe("Two sites behind ops/haproxy.cfg", () => {
     sites = [await startSite("first"), await startSite("second")];
     const webServers = sites.map(({ host }) => host);
     proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, webServers });
+    usual = await servingSite();
   });
 
   after(async () => {
@@ -154,9 +161,9 @@ describe("Two sites behind ops/haproxy.cfg", () => {
   });
 
   for (const [title, { path, status, ...options }] of Object.entries(HOSTILE_REQUESTS)) {
-    it(`keeps serving from the first site after ${title}`, async () => {
+    it(`keeps serving from the same site after ${title}`, async () => {
       const answers = await Promise.all(times(5, () => send(proxy.origin, path, options)));
-      expect(await servingSite()).to.equal("first");
+      expect(await servingSite()).to.equal(usual);
       if (status !== undefined) expect(answers[0]?.status).to.equal(status);
     });
   }
@@ -166,12 +173,109 @@ describe("Two sites behind ops/haproxy.cfg", () => {
     expect(text).to.contain("UPSTREAM_UNAVAILABLE");
   });
 
-  it("moves visitors to the second site when the first one stops, and explains an outage of both", async () => {
-    await sites[0]?.app.close();
-    expect(await servingSite()).to.equal("second");
-    await sites[1]?.app.close();
+  it("moves visitors to the other site when theirs stops, and explains an outage of both", async () => {
+    const [own, other] = usual === "first" ? sites : sites.toReversed();
+    await own?.app.close();
+    expect(await servingSite()).to.equal(usual === "first" ? "second" : "first");
+    await other?.app.close();
     const { status, text } = await send(proxy.origin, "/");
     expect([status, text?.includes("site -- status")]).to.deep.equal([503, true]);
+  });
+});
+
+describe("Several machines behind ops/haproxy.cfg", () => {
+  type Upstream = Awaited<ReturnType<typeof startUpstream>>;
+  const ADDRESSES = times(24, (at) => `127.0.2.${at + 1}`);
+  let upstreams: Record<string, Upstream>;
+  let proxy: LocalProxy;
+  let leader: string;
+
+  const nameAt = async (origin: string, path: string, options?: RequestOptions): Promise<unknown> =>
+    (JSON.parse((await send(origin, path, options)).text || "{}") as { readonly name?: string }).name;
+  const namesFor = (path: string) =>
+    Promise.all(ADDRESSES.map((localAddress) => nameAt(proxy.origin, path, { localAddress })));
+
+  /** Opens a WebSocket, and returns the name of its server and a promise of its end. */
+  async function socketAt(url: string, localAddress?: string) {
+    const socket = new WebSocket(url, { localAddress });
+    await once(socket, "open");
+    socket.send("");
+    return { name: `${(await once(socket, "message"))[0]}`, closed: new Promise((done) => socket.on("close", done)) };
+  }
+
+  /** Makes a server pass or fail its health check, and waits until the proxy has noticed. */
+  async function setUp(name: string, isUp: boolean): Promise<void> {
+    (upstreams[name] as Upstream).state.isUp = isUp;
+    const backend = name.startsWith("web") ? "web" : "leader";
+    const line = `haproxy_server_status{proxy="${backend}",server="${name}",state="${isUp ? "UP" : "DOWN"}"} 1`;
+    await until(line, async () => (await proxy.metrics()).includes(line));
+  }
+
+  beforeEach(async () => {
+    const [web, sequencer] = [
+      ["web1", "web2", "web3"],
+      ["sequencer1", "sequencer2"],
+    ];
+    upstreams = {};
+    for (const name of [...web, ...sequencer]) upstreams[name] = await startUpstream(name);
+    const hostsOf = (names: readonly string[]) => names.map((name) => upstreams[name]?.host ?? "");
+    leader = `127.0.0.1:${await freePort()}`;
+    const servers = { webServers: hostsOf(web), sequencers: hostsOf(sequencer), leader };
+    proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, ...servers });
+  });
+
+  afterEach(async () => {
+    await proxy.stop();
+    for (const { server } of Object.values(upstreams)) server.close().closeAllConnections();
+  });
+
+  it("spreads addresses over the web servers, and moves only those whose server is down", async () => {
+    const names = await namesFor("/network");
+    expect([...new Set(names)]).to.have.members(["web1", "web2", "web3"]);
+    const sockets = await Promise.all(ADDRESSES.map((address) => socketAt(`${proxy.origin}/changes`, address)));
+    expect(sockets.map(({ name }) => name)).to.deep.equal(names);
+    await setUp("web2", false);
+    await Promise.all(sockets.filter(({ name }) => name === "web2").map(({ closed }) => closed));
+    for (const [at, name] of (await namesFor("/api/games")).entries())
+      expect(name).to.be.oneOf(names[at] === "web2" ? ["web1", "web3"] : [names[at]]);
+  });
+
+  it("keeps everybody in one lobby and one relay, also when the first machine returns", async () => {
+    const expectAllAt = async (name: string) => {
+      for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/api/seen", "/api/messages/1"])
+        expect([...new Set(await namesFor(path))], path).to.deep.equal([name]);
+      const opening = ADDRESSES.map((address, at) => socketAt(proxy.origin + (at % 2 ? "/lobby" : "/nostr"), address));
+      const sockets = await Promise.all(opening);
+      expect([...new Set(sockets.map((socket) => socket.name))]).to.deep.equal([name]);
+      return sockets.map(({ closed }) => closed);
+    };
+    const atFirst = await expectAllAt("web1");
+    await Promise.all([setUp("web1", false), ...atFirst]);
+    const atSecond = await expectAllAt("web2");
+    await Promise.all([setUp("web1", true), ...atSecond]);
+    await expectAllAt("web1");
+  });
+
+  it("sends seats, visitors and services to the leader, and closes the connections of a deposed one", async () => {
+    const expectAllAt = async (name: string) => {
+      const asked = times(4, () => [
+        nameAt(proxy.origin, "/rollup/games"),
+        nameAt(proxy.origin, "/rollup/games", { headers: bearer("seat:1/0") }),
+        nameAt(`http://${leader}`, "/rollup/games"),
+      ]);
+      expect([...new Set(await Promise.all(asked.flat()))]).to.deep.equal([name]);
+      const seat = `${proxy.origin}/rollup/ws?${TOKEN_PARAMETER}=${tokens.issue("seat:1/1", 600)}`;
+      const sockets = [await socketAt(seat), await socketAt(`http://${leader}/rollup/ws`)];
+      expect(sockets.map((socket) => socket.name)).to.deep.equal([name, name]);
+      return sockets.map(({ closed }) => closed);
+    };
+    await setUp("sequencer2", false);
+    const closed = await expectAllAt("sequencer1");
+    await Promise.all([setUp("sequencer1", false), ...closed]);
+    const { status, text } = await send(proxy.origin, "/rollup");
+    expect([status, text?.includes('"BUSY"')]).to.deep.equal([503, true]);
+    await setUp("sequencer2", true);
+    await expectAllAt("sequencer2");
   });
 });
 

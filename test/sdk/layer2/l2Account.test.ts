@@ -211,6 +211,50 @@ describe("L2Account", () => {
       expect(payable(amount)).to.equal(10n ** 18n);
     }));
 
+  /** Returns a client of account 0 whose submissions meet these faults, one each, and the bodies that it has sent. */
+  async function troubled(baseUrl: string, faults: ((send: () => Promise<Response>) => Promise<Response>)[]) {
+    const bodies: unknown[] = [];
+    const fetcher: Fetch = (url, init) => {
+      const fault = init.method === "POST" ? faults[bodies.push(init.body) - 1] : undefined;
+      return fault === undefined ? fetch(url, init) : fault(() => fetch(url, init));
+    };
+    const signer = await walletSigner(walletOf(0), VENUE);
+    const alice = new L2Account(new SequencerApi(baseUrl, fetcher), accountOf(0), signer);
+    return { alice, bodies, pay: () => alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB) };
+  }
+  const loseResponse = (send: () => Promise<Response>) => send().then(() => Promise.reject(new TypeError("reset")));
+  const respond = (status: number) => async () => Response.json({ error: "BUSY", message: "" }, { status });
+
+  it("resends the same bytes until it has a receipt, and pays once", () =>
+    withSequencer(async ({ baseUrl, account }) => {
+      const { bodies, pay } = await troubled(baseUrl, [respond(503), loseResponse, respond(502), respond(429)]);
+      expect(await pay()).to.include({ nonce: 0n });
+      expect([bodies.length, new Set(bodies).size]).to.deep.equal([5, 1]);
+      expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
+      expect(await pay()).to.include({ nonce: 1n });
+    }));
+
+  it("does not resend after a clear refusal, nor after resendMs", () =>
+    withSequencer(async ({ baseUrl }) => {
+      const { alice, bodies, pay } = await troubled(baseUrl, [429, 503, 503, 503].map(respond));
+      expect((await failure(pay())).context).to.include({ status: 429 });
+      expect(bodies).to.have.lengthOf(1);
+      alice.resendMs = 100;
+      expect((await failure(pay())).context).to.include({ status: 503, nonce: 0n });
+      expect(bodies.length).to.be.at.most(3);
+    }));
+
+  it("does not report a resent transaction as rejected if its own first copy may have used the nonce", () =>
+    withSequencer(async ({ baseUrl }) => {
+      const forgetReceipt = async (send: () => Promise<Response>) =>
+        new Response((await (await send()).text()).replace(/"status":"\w+"/, '"error":"NONCE_USED","message":""'));
+      const { pay } = await troubled(baseUrl, [loseResponse, forgetReceipt]);
+      expect([(await failure(pay())).code, (await failure(pay())).code]).to.deep.equal([
+        "SEQUENCER_UNAVAILABLE",
+        "NONCE_MOVED",
+      ]);
+    }));
+
   it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
     withSequencer(async ({ baseUrl, api, account }) => {
       const deaf: Fetch = async (url, init) => {
@@ -220,6 +264,7 @@ describe("L2Account", () => {
       };
       const signer: L2Signer = await walletSigner(walletOf(0), VENUE);
       const alice = new L2Account(new SequencerApi(baseUrl, deaf), accountOf(0), signer);
+      alice.resendMs = 0;
       const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(error.code).to.equal("SEQUENCER_UNAVAILABLE");
       const receipt = await api.receipt(error.context.hash as string);

@@ -12,16 +12,17 @@ describe("The reverse proxy's configuration", () => {
   const folder = temporaryFolder("proxy-");
   const written = edgeSettings({ domain: "Play.example", filesDomain: "files.example" });
 
-  function load(settings: object) {
+  function load(settings: object, env = {}) {
     const chains = [{ name: "bsc", deployment: "missing.json", rpcUrls: ["https://rpc.example"] }];
     const file = { chains, sequencer: { sender }, sponsor: { sender }, ...settings };
     writeFileSync(join(folder, "site.yaml"), stringify(file));
-    return loadProxyConfig(join(folder, "site.yaml"));
+    return loadProxyConfig(join(folder, "site.yaml"), env);
   }
 
   it("follows from what site init writes, without keystores or deployment files", () => {
     const { haproxy, acme, tokenSecretFile, monitor } = load(written);
-    expect(haproxy).to.include({ origin: "https://play.example", web: "127.0.0.1:7480", sequencer: "127.0.0.1:7482" });
+    expect(haproxy).to.include({ origin: "https://play.example", leader: undefined });
+    expect(haproxy).to.deep.include({ webServers: ["127.0.0.1:7480"], sequencers: ["127.0.0.1:7482"] });
     expect([haproxy.bind, haproxy.http?.bind].join(" ")).to.match(/:443 .*:80$/);
     expect(acme).to.deep.include({ domains: ["play.example", "files.example"], email: "hostmaster@play.example" });
     expect([acme?.directory, tokenSecretFile]).to.deep.equal(
@@ -30,10 +31,28 @@ describe("The reverse proxy's configuration", () => {
     expect(monitor).to.deep.equal({ host: "127.0.0.1", port: 7_489 });
   });
 
-  it("never routes to a sequencer that is given by its URL, unless the operator names it as their own", () => {
-    const remote = { ...written, sequencer: "http://10.0.0.3:7482" };
-    expect(load(remote).haproxy.sequencer).to.equal(undefined);
-    expect(load({ ...remote, proxy: { sequencer: "10.0.0.3:7482" } }).haproxy.sequencer).to.equal("10.0.0.3:7482");
+  it("never routes to a sequencer that is given by its URL", () => {
+    expect(load({ ...written, sequencer: "http://10.0.0.3:7482" }).haproxy.sequencers).to.deep.equal([]);
+  });
+
+  it("lists every machine's servers, and faces the internet only on a machine with the role proxy", () => {
+    const machines = [
+      { address: "10.0.0.1", roles: ["proxy", "web"] },
+      { address: "10.0.0.2", roles: ["web", "sequencer"] },
+      { address: "fd00::3", roles: ["sequencer"] },
+    ];
+    const [outer, inner] = ["10.0.0.1", "10.0.0.2"].map((SITE_MACHINE) =>
+      load({ ...written, machines }, { SITE_MACHINE }),
+    );
+    for (const each of [outer, inner]) {
+      expect(each?.haproxy).to.deep.include({
+        ...{ webServers: ["10.0.0.1:7480", "10.0.0.2:7480"], sequencers: ["10.0.0.2:7482", "[fd00::3]:7482"] },
+        leader: "127.0.0.1:7492",
+      });
+    }
+    const publicParts = (each: typeof inner) => [each?.haproxy.bind, each?.haproxy.http, each?.acme, each?.certificate];
+    expect(publicParts(outer)).not.to.include(undefined);
+    expect(publicParts(inner)).to.deep.equal(Array(4).fill(undefined));
   });
 
   it("needs an HTTPS origin, and domains without a scheme or path", () => {

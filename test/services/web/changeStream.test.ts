@@ -8,6 +8,7 @@ import { CHANGES_PATH, MAX_TOPICS } from "../../../protocol/api/siteNetwork";
 import { addChangeStream } from "../../../services/web/changeStream";
 
 const [ADA, BOB] = ["a", "b"].map((digit) => `0x${digit.repeat(40)}`) as [string, string];
+const SOCKETS = 3;
 
 describe("The stream of changes", () => {
   /** Index and sequencer in one. */
@@ -21,7 +22,7 @@ describe("The stream of changes", () => {
     await once(upstream, "listening");
     const url = `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`;
     web = fastify();
-    addChangeStream(web, { indexer: url, sequencer: url, proxies: [] });
+    addChangeStream(web, { indexer: url, sequencer: url, proxies: [], sockets: SOCKETS });
     await web.listen({ host: "127.0.0.1", port: 0 });
   });
   afterEach(async () => {
@@ -63,6 +64,27 @@ describe("The stream of changes", () => {
     for (const each of pages) expect(await each.next()).to.deep.equal([ADA]);
     for (const each of pages) each.socket.close();
     expect(await response()).to.deep.include({ unsubscribe: { sessions: [], owners: [ADA] } });
+  });
+
+  it("subscribes again after a failover, and tells pages to refetch, even those that came during it", async () => {
+    const confirm = (socket: WebSocket) => socket.on("message", () => socket.send('{"id":0,"subscribed":1}'));
+    const connected = once(sequencer, "connection");
+    const ada = await page([ADA]);
+    const [leader] = (await connected) as [WebSocket];
+    await once(confirm(leader), "message");
+    // Until the takeover, a standby closes each connection at its first message.
+    sequencer.on("connection", (standby) => standby.once("message", () => standby.close(1_012)));
+    leader.close(1_012);
+    const bob = await page([BOB]);
+    await once((await once(sequencer, "connection"))[0] as WebSocket, "close");
+    sequencer.removeAllListeners("connection").on("connection", confirm);
+    expect([await ada.next(), await bob.next()]).to.deep.equal([[ADA], [BOB]]);
+  });
+
+  it("accepts no more pages than web.sockets", async () => {
+    for (let count = 0; count < SOCKETS; count++) await page([ADA]);
+    const refused = new WebSocket(`${web.listeningOrigin.replace("http", "ws")}${CHANGES_PATH}`);
+    expect((await once(refused, "close"))[0]).to.equal(1_013);
   });
 
   it("keeps a table reading while the sequencer confirms nothing", async () => {

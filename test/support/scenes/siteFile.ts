@@ -5,10 +5,10 @@ import { loadSiteConfig, type SiteConfig } from "../../../services/supervisor/si
 import { temporaryFolder } from "../temporaryFolder";
 
 /** Writes a site's file beside a page, and loads it. */
-export function siteOf(file: object, folder = temporaryFolder("site-")): SiteConfig {
+export function siteOf(file: object, folder = temporaryFolder("site-"), env: NodeJS.ProcessEnv = {}): SiteConfig {
   writeFileSync(join(folder, "paths.json"), "[]");
   writeFileSync(join(folder, "site.yaml"), stringify(file));
-  return loadSiteConfig(join(folder, "site.yaml"));
+  return loadSiteConfig(join(folder, "site.yaml"), env);
 }
 
 /** Hardhat's chain in a site's file. */

@@ -3,11 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import { stringify } from "yaml";
-import { buildArtifacts } from "../../../../deploy/contracts";
-import { deployChain, handOver, type Deployment } from "../../../../deploy/deployment";
-import { fileDeploymentStore } from "../../../../deploy/deploymentFile/deploymentFile";
-import { publishEpoch, registerOperator } from "../../../../deploy/operators";
-import { localParameters } from "../../../../deploy/parameters";
+import type { Deployment } from "../../../../deploy/deployment";
 import { commandValidators } from "../../../../devnet/bsc/roster";
 import { LOCAL } from "../../../../devnet/differences";
 import { startHome, type ChainNode } from "../../../../devnet/localChains";
@@ -17,31 +13,12 @@ import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/rel
 import { GAMES } from "../../../../protocol/api/siteNetwork";
 import { ASSET, RollupClient } from "../../../../sdk/layer2/rollupClient";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
+import { deployHome } from "../../../support/scenes/homeChain";
 import { until } from "../../../support/scenes/operators";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 const EPOCH_LENGTH = 2 * LOCAL.chains.epochs.epochLength;
 const POLL_MS = 450;
-
-/** Deploys the home chain with one validator, which is a quorum on its own, and a bonded sequencer. */
-async function deployHome(home: ChainNode, file: string, attester: Wallet): Promise<Deployment> {
-  const address = (index: number): Promise<string> => home.account(index).getAddress();
-  const defaults = localParameters({
-    ...{ chainId: BigInt(home.node.chainId), sequencer: await address(ACCOUNTS.sequencer) },
-    ...{ multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) },
-    genesis: { operators: [await address(ACCOUNTS.operators)] },
-  });
-  const [signer, operator] = [home.account(ACCOUNTS.deployer), home.account(ACCOUNTS.operators)];
-  const parameters = { ...defaults, minSigners: 1n, apps: {} };
-  const options = { signer, parameters, deploymentStore: fileDeploymentStore(file), artifacts: buildArtifacts() };
-  const deployment = await deployChain(options);
-  await registerOperator(deployment, { operator, attester, publicUrl: "http://127.0.0.1:9" });
-  await publishEpoch(deployment.validatorRegistry!, signer);
-  await handOver(options);
-  const { rollup } = deployment.rollup!;
-  await (await rollup.connect(home.account(ACCOUNTS.sequencer)).payBond({ value: await rollup.BOND() })).wait();
-  return deployment;
-}
 
 describe("A relayer and a site that nobody attends to", function () {
   this.timeout(600_000);
