@@ -242,7 +242,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
 
   it("keeps everybody in one lobby and one relay, also when the first machine returns", async () => {
     const expectAllAt = async (name: string) => {
-      for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/api/seen", "/api/messages/1"])
+      for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/sponsor/fund", "/api/messages/1"])
         expect([...new Set(await namesFor(path))], path).to.deep.equal([name]);
       const opening = ADDRESSES.map((address, at) => socketAt(proxy.origin + (at % 2 ? "/lobby" : "/nostr"), address));
       const sockets = await Promise.all(opening);
