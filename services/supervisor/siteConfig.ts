@@ -246,11 +246,14 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     ...layout.machines.map(({ address }) => address),
     ...(layout.localHost === LOOPBACK ? [] : [LOOPBACK]),
   ];
+  const log = env.SEQUENCER_DATABASE_URL || (typeof sequencer === "string" ? undefined : sequencer.postgres);
   const file: SiteFile = {
     ...{ ...given, postgres: env.DATABASE_URL || given.postgres, keeper: layout.machine?.keeper ?? given.keeper },
     web: { ...web, host: layout.machine?.address ?? web.host, proxies: [...web.proxies, ...proxies] },
     sequencer:
-      typeof sequencer === "string" ? sequencer : { ...sequencer, proxies: [...sequencer.proxies, ...proxies] },
+      typeof sequencer === "string"
+        ? sequencer
+        : { ...sequencer, postgres: log, proxies: [...sequencer.proxies, ...proxies] },
     sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
     indexer: { ...indexer, follow: indexer.follow && layout.follows },
   };
@@ -258,6 +261,11 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     throw configError(["machines: this machine has only the role proxy, so it runs only `site proxy`."]);
   if (layout.webServers.length > 1 && file.postgres === undefined)
     throw configError(["postgres: several web machines need a shared database. Set this, or set DATABASE_URL."]);
+  if (layout.sequencers.length > 1 && layout.sequencer !== undefined && log === undefined)
+    throw configError([
+      "sequencer.postgres: sequencers on several machines need a shared log, or they would accept conflicting " +
+        "transactions. Set this, or set SEQUENCER_DATABASE_URL.",
+    ]);
   return { file, layout };
 }
 

@@ -10,13 +10,14 @@ const RUNBOOK = "see docs/guides/operate/runbook.md#timeoutssuspended";
 /** How often the status is read during an outage. A sequencer that has just started needs three probes. */
 const ATTEMPTS = 5;
 const RETRY_MS = 1_000;
+const ON_STANDBY = "this one is a standby, so run this command on the leader's machine to check";
 
 /** Asks a running sequencer whether it times out overdue games. Returns undefined if it does not respond. */
 export async function readTimeoutStatus(sequencer: Listening): Promise<TimeoutStatus | undefined> {
   for (let attempt = 1; ; attempt++) {
     const response = await ask(urlOf(sequencer) + TIMEOUT_STATUS_PATH);
     const status = response?.ok === true ? parse(response.text) : undefined;
-    if (status?.outage === undefined || attempt === ATTEMPTS) return status;
+    if (status?.outage === undefined || status.outage === "standby" || attempt === ATTEMPTS) return status;
     await delay(RETRY_MS);
   }
 }
@@ -35,6 +36,7 @@ export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Find
   return find("sequencer", "times out overdue games", RUNBOOK, async () => {
     const { outage, origin, probeError } = status ?? fail("the sequencer does not respond");
     if (outage === undefined) return origin === undefined ? "yes, without a probe" : `yes, and ${origin} is reachable`;
+    if (outage === "standby") return ON_STANDBY;
     const detail = outage === "unreachable" && probeError !== undefined ? ` (${origin}: ${probeError})` : "";
     return fail(`timeouts are suspended, because ${OUTAGES[outage]}${detail}`);
   });
@@ -53,6 +55,7 @@ export function probeFinding(origin: string | undefined, status: TimeoutStatus |
       );
     if (status === undefined) return `${origin} will be probed once the sequencer runs`;
     if (status.origin !== origin) return fail("the sequencer was started with a different origin");
+    if (status.outage === "standby") return ON_STANDBY;
     return status.probeError === undefined ? origin : fail(`${origin}: ${status.probeError}`);
   });
 }
