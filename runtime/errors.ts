@@ -39,6 +39,7 @@ export type RelayerErrorCode =
   | "LOG_FAILED"
   | "LOG_DIVERGED"
   | "FOREIGN_BATCH"
+  | "TAKEOVER_REQUIRED"
   | "POSTING_REJECTED";
 
 export class RelayerError extends Error {

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
+import { orAborted, within } from "./async/abort";
 import type { Log } from "./log/log";
 
 /** A part of the process that is closed on shutdown. */
@@ -14,9 +15,13 @@ export interface LifecycleOptions {
   readonly drainMs: number;
   /** Emitter of SIGTERM and SIGINT, usually `process`. */
   readonly signals: Pick<NodeJS.EventEmitter, "on" | "removeListener">;
+  /** See `Started.beforeStop`. */
+  readonly beforeStop?: Work | undefined;
 }
 
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
+/** Longest time for `beforeStop`. Docker kills a container ten seconds after it has sent SIGTERM. */
+const BEFORE_STOP_MS = 8_000;
 
 /** Works until `signal` aborts. */
 export type Work = (signal: AbortSignal) => Promise<unknown>;
@@ -29,6 +34,8 @@ export interface Started {
   /** URL of the server. */
   readonly address: string;
   readonly parts: readonly Work[];
+  /** Runs after SIGTERM or SIGINT while all parts are still working, for up to eight seconds. */
+  readonly beforeStop?: Work;
   /** Resources to close on shutdown, in order. */
   readonly closables: readonly Closable[];
 }
@@ -36,19 +43,25 @@ export interface Started {
 /**
  * Runs all tasks in `parts` until they finish, one of them fails, or the process receives SIGTERM or SIGINT.
  *
- * It then aborts the tasks and waits up to `drainMs` for all of them, because any task may still be using a shared
+ * After a signal, it first runs `beforeStop`. It then aborts the tasks and waits up to `drainMs` for all of them, because any task may still be using a shared
  * resource. Finally, it closes `closables` in order. Work that is abandoned can safely be resumed later.
  * @returns The exit code, which is 0 after an orderly shutdown.
  */
 export async function runUntilStopped(
   parts: readonly Work[],
   closables: readonly Closable[],
-  { log, drainMs, signals }: LifecycleOptions,
+  { log, drainMs, signals, beforeStop }: LifecycleOptions,
 ): Promise<number> {
   const controller = new AbortController();
+  let isStopping = false;
   const stop = (): void => {
-    if (!controller.signal.aborted) log.info("stopping");
-    controller.abort();
+    if (isStopping || controller.signal.aborted) return;
+    isStopping = true;
+    log.info("stopping");
+    if (beforeStop === undefined) return controller.abort();
+    void within(BEFORE_STOP_MS, controller.signal, (until) => orAborted(beforeStop(until), until))
+      .catch((error: unknown) => log.warn({ error }, "stopping with unfinished work"))
+      .finally(() => controller.abort());
   };
   for (const signal of SIGNALS) signals.on(signal, stop);
 

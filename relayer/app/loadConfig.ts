@@ -15,7 +15,7 @@ import { parseSettings, readSettings, configError } from "../../runtime/config/s
 import { validateCassini } from "../cassini/cassiniConfig";
 import { validateEvidence } from "../evidence/evidenceConfig";
 import { validateRollup } from "../layer2/layer2Config";
-import { validateSequencer } from "../layer2/sequencer/sequencerConfig";
+import { validateSequencer, validateSharedLog } from "../layer2/sequencer/sequencerConfig";
 import { validateWatchtower } from "../watchtower/watchtowerConfig";
 
 /** Environment variables that override settings in the configuration file. */
@@ -29,6 +29,7 @@ const RULES: readonly ConfigRule[] = [
   validateWatchtower,
   validateRollup,
   validateSequencer,
+  validateSharedLog,
   validateEvidence,
 ];
 
@@ -55,10 +56,11 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
   if (problems.length > 0) throw configError(problems);
   const chains = given.chains.map(chainFrom);
   const chainNamed = (name: string): ChainConfig => chains.find((chain) => chain.name === name) as ChainConfig;
+  const rollup = rollupOf(given, directory);
   return freeze({
     operator: given.operator,
     roles: given.roles,
-    rollup: rollupOf(given, directory),
+    rollup,
     send: given.send,
     submitEvidence: given.submitEvidence,
     chains,
@@ -66,7 +68,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
     signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),
     ...(given.nextSigner && { nextSigner: keyOf(given.nextSigner, undefined, directory) }),
     sender: keyOf(given.sender, environment.RELAYER_SENDER_PASSWORD_FILE, directory),
-    store: storeOf(given.store, environment.DATABASE_URL, directory),
+    store: storeOf(given.store, environment.DATABASE_URL, rollup?.sequencer, directory),
     api: { ...given.api, publicUrl: given.api.publicUrl },
     peers: given.peers,
     logLevel: given.logLevel,
@@ -144,6 +146,7 @@ export function sequencerOf(
   return {
     ...given,
     directory: resolve(directory, given.directory),
+    ...(given.postgres !== undefined && { postgres: postgresUrl("sequencer.postgres", given.postgres) }),
     staking,
     batch: { ...batch, bytes: batch.bytes },
     quotas: { ...quotas, sponsored: new Set(quotas.sponsored.map(BigInt)) },
@@ -164,9 +167,16 @@ function keyOf(
   };
 }
 
-function storeOf(given: ConfigDocument["store"], databaseUrl: string | undefined, directory: string): StoreLocation {
+function storeOf(
+  given: ConfigDocument["store"],
+  databaseUrl: string | undefined,
+  sequencer: SequencerConfig | undefined,
+  directory: string,
+): StoreLocation {
   if (databaseUrl) return { postgres: postgresUrl("DATABASE_URL", databaseUrl) };
   if ("postgres" in given) return { postgres: postgresUrl("store.postgres", given.postgres) };
+  // A standby has to finish the transactions that the leader has sent to layer 1.
+  if (sequencer?.postgres !== undefined) return { postgres: sequencer.postgres };
   return { sqlite: resolve(directory, given.sqlite) };
 }
 

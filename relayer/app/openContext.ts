@@ -35,7 +35,8 @@ export async function openContext(
   const { signers, senderKey } = await openKeys(config, signerMonitor, keyOptions);
   requireTrustedBlocks(config);
   const followed = followsRollup(config) ? config.rollup : undefined;
-  for (const folder of [followed?.directory, followed?.snapshots, followed?.sequencer?.directory]) {
+  const logDirectory = followed?.sequencer?.postgres === undefined ? followed?.sequencer?.directory : undefined;
+  for (const folder of [followed?.directory, followed?.snapshots, logDirectory]) {
     if (folder !== undefined) requireUsable("write", folder);
   }
   const lock = lockStore(config.store);

@@ -7,7 +7,7 @@ import {
   type DataItem,
   type LocalData,
 } from "../../runtime/backup/dataItems";
-import type { RelayerConfig, RollupConfig } from "../config/config";
+import type { RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
 import { snapshotFilesOf } from "../layer2/follower/snapshots/snapshotFiles";
 import { sequencerData } from "../layer2/sequencer/storage/logBackup";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
@@ -17,10 +17,17 @@ export function relayerData({ store, rollup }: RelayerConfig): readonly DataItem
   return [
     // The database is copied before the log, so that it holds no transaction for a batch that the log's copy lacks.
     ...database(store),
-    ...(rollup?.sequencer === undefined ? [] : sequencerData(rollup.sequencer.directory)),
+    ...(rollup?.sequencer === undefined ? [] : logData(rollup.sequencer, store)),
     ...(rollup === undefined ? [] : [rebuildable(rollup.directory)]),
     ...(rollup === undefined ? [] : newestSnapshot(rollup)),
   ];
+}
+
+/** The sequencer's log. With PostgreSQL, the directory holds at most the files that were imported from it. */
+function logData({ directory, postgres }: SequencerConfig, store: RelayerConfig["store"]): readonly DataItem[] {
+  if (postgres === undefined) return sequencerData(directory);
+  const isInStore = "postgres" in store && store.postgres === postgres;
+  return [...(isInStore ? [] : database({ postgres })), rebuildable(directory)];
 }
 
 /**

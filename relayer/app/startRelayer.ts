@@ -35,7 +35,8 @@ export async function startRelayer(config: RelayerConfig, log: Log, prompt: KeyO
         (signal) =>
           part.run(signal),
     );
-    return { address, metrics, parts, closables };
+    const beforeStop: Work = (signal) => Promise.all(roles.map(async (role) => role.beforeStop?.(signal)));
+    return { address, metrics, parts, closables, beforeStop };
   } catch (error) {
     for (const { close } of closables) await close();
     throw error;

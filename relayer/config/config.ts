@@ -52,6 +52,8 @@ export type DataRoute = "calldata" | "blobs" | "cheapest";
 /** Limits and admission rules of a sequencer, documented in `config.example.yaml`. */
 export interface SequencerConfig {
   readonly directory: string;
+  /** The URL of the database that holds the log instead of `directory`, and that standbys share. */
+  readonly postgres?: string | undefined;
   readonly mode: DataRoute;
   /** The origin at which players reach the sequencer. If it is set, timeouts are suspended while it is unreachable. */
   readonly origin?: string | undefined;

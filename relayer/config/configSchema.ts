@@ -127,6 +127,7 @@ const percent = z.number("Expected a percentage of the batch rate limit").positi
 
 export const sequencerSchema = z.strictObject({
   directory: z.string().min(1).default("data/sequencer"),
+  postgres: z.string("Expected the URL of a PostgreSQL database").min(1).optional(),
   origin: httpUrl
     .refine(
       (url) => URL.parse(url)?.origin === url,

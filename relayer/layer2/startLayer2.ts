@@ -9,6 +9,7 @@ import type { RollupProgress } from "./follower/nodeMessages";
 import { nodeRoutes } from "./peers/nodeRoutes";
 import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
 import { newProbeKey, ping } from "./probe/ping";
+import { ROLE_STATUS_PATH, RoleMonitor } from "./probe/roleMonitor";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
 import type { SocketServer } from "../../runtime/http/socketServer";
 import { forwardClients } from "./thread/forwardClients";
@@ -42,12 +43,25 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   // process.
   const checkpoints = new Checkpoints();
   let sockets: SocketServer | undefined;
+  const isSequencer = rollup.sequencer !== undefined && accounts.sender !== undefined;
+  const role = isSequencer ? new RoleMonitor(context, () => sockets?.disconnect()) : undefined;
+  const sharedRole = rollup.sequencer?.postgres === undefined ? undefined : role;
+  // If a standby held the posting account's lease, the leader would acknowledge transactions that it cannot post.
+  if (sharedRole !== undefined) context.txManagers.get(chainId)?.holdOnlyWhile(() => sharedRole.isLeader);
+  const observed = mainCalls(context, rollup);
   const calls: MainCalls = {
-    ...mainCalls(context, rollup),
+    ...observed,
+    sequencerEvent: (event, error) => {
+      observed.sequencerEvent(event, error);
+      role?.observe(event);
+    },
     checkpoint: (path) => checkpoints.checkpoint(path),
     sendToSockets: (clients, text) => sockets?.send(clients, text),
   };
-  const thread = new Layer2Thread(settings, calls, context, () => sockets?.disconnect());
+  const thread = new Layer2Thread(settings, calls, context, () => {
+    role?.reset();
+    sockets?.disconnect();
+  });
   await within(START_MS, NEVER, (signal) => thread.open(signal)).catch((error: unknown) => {
     if (!(error instanceof TimedOut)) throw error;
     const message =
@@ -62,11 +76,14 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     routes: (app) => {
       nodeRoutes(app, { ...served, progress });
       if (outages !== undefined) app.get(TIMEOUT_STATUS_PATH, async () => outages.status);
-      if (rollup.sequencer !== undefined && accounts.sender !== undefined)
-        sockets = forwardClients(app, thread, api.proxies, context.clock);
+      if (role === undefined) return;
+      app.get(ROLE_STATUS_PATH, async () => role.status);
+      sockets = forwardClients(app, thread, api.proxies, context.clock);
     },
     check: () => within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("check", signal)),
-    run: async (signal) => void (await Promise.all([thread.run(signal), outages?.run(signal)])),
+    run: async (signal) =>
+      void (await Promise.all([thread.run(signal), outages?.run(signal), sharedRole?.run(signal)])),
+    ...(isSequencer && { beforeStop: (signal) => thread.ask("drain", signal) }),
     close: () => thread.close().finally(() => checkpoints.close()),
   };
 }

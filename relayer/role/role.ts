@@ -49,5 +49,7 @@ export interface Role {
   readonly check?: () => Promise<void>;
   /** Runs the role until `signal` aborts. Rejects on an error that requires operator action. */
   readonly run: (signal: AbortSignal) => Promise<void>;
+  /** Finishes urgent work after SIGTERM, while the other roles and the transaction managers are still running. */
+  readonly beforeStop?: (signal: AbortSignal) => Promise<void>;
   readonly close?: () => Promise<void>;
 }

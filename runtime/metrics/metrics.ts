@@ -79,6 +79,19 @@ export class Metrics {
   readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs used to post batches", []);
   readonly l2BlobProving = this.gauge("l2_blob_proving_seconds", "Time to prove the blobs of the latest batch", []);
   readonly l2Rebases = this.counter("l2_rebases_total", "Times that batches were executed again on another parent", []);
+  readonly l2Leader = this.gauge("l2_leader", "1 if this sequencer is the leader and serves clients", []);
+  readonly l2Term = this.gauge("l2_term", "Term of this sequencer's lease in PostgreSQL, or 0 if it has none", []);
+  readonly l2StandbyReady = this.gauge("l2_standby_ready", "1 if this sequencer is a standby that can take over", []);
+  readonly l2StandbyLag = this.gauge(
+    "l2_standby_lag_seconds",
+    "Time since this standby last reached the end of the log",
+    [],
+  );
+  readonly l2FramesLost = this.counter(
+    "l2_log_frames_lost_total",
+    "Times that acknowledged frames were found missing from the log in PostgreSQL",
+    [],
+  );
   readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Fraction of today's budget that remains", [
     "purpose",
   ]);

@@ -57,6 +57,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
   private until: AbortSignal | undefined;
   private said = "";
   private terms = 0;
+  private mayHold = (): boolean => true;
 
   constructor(private readonly options: LeasedTxManagerOptions) {}
 
@@ -70,6 +71,11 @@ export class LeasedTxManager implements TxManager, GasMarket {
   get sending(): Pick<Term, "number" | "signal"> | undefined {
     const { term } = this;
     return term?.isReady === true && !term.signal.aborted ? term : undefined;
+  }
+
+  /** Makes this process take and keep the lease only while `condition` returns true. Call this before `run`. */
+  holdOnlyWhile(condition: () => boolean): void {
+    this.mayHold = condition;
   }
 
   prices(signal: AbortSignal): Promise<GasPrices> {
@@ -102,7 +108,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     this.until = signal;
     while (!signal.aborted) {
       try {
-        const lease = await this.take();
+        const lease = this.mayHold() ? await this.take() : undefined;
         if (lease !== undefined) await this.hold(lease, signal);
       } catch (error) {
         if (!signal.aborted) observe({ kind: "lease_failed", reason: describeError(error) });
@@ -140,6 +146,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     let wasAway = false;
     while (!end.aborted) {
       await clock.sleep(RENEW_MS, end).catch(() => undefined);
+      if (!this.mayHold()) lost.abort(new Error("this process may no longer send from this account"));
       if (end.aborted) break;
       try {
         if (!(await leases.renew(lease, LEASE_MS)))
@@ -155,7 +162,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     this.term = undefined;
     observe({ kind: "replaced", term: lease.term });
     await recovering;
-    if (signal.aborted) await leases.release(lease);
+    if (signal.aborted || !this.mayHold()) await leases.release(lease);
   }
 
   private async finishEarlier(term: Term): Promise<void> {

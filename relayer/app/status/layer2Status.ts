@@ -3,6 +3,7 @@ import type { Views } from "../../../protocol/contractAbi";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig, RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
+import type { RoleStatus } from "../../layer2/probe/roleMonitor";
 import type { OwnProcess } from "./ownProcess";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import type { Store } from "../../store/store";
@@ -50,6 +51,11 @@ export async function describeRollup(
       );
     }
   }
+  const sequencer = process.kind === "responding" ? process.sequencer : undefined;
+  if (sequencer !== undefined) lines.push(`  this sequencer: ${formatRole(sequencer)}`);
+  if (sequencer !== undefined && sequencer.lostFrames > 0) {
+    needs.push("the database has lost acknowledged transactions. Check that its replication is synchronous.");
+  }
   for (const key of [signer, nextSigner]) {
     if (!roles.certifier || key === undefined) continue;
     const target = { chainId: rollup.chainId, rollup: rollup.address };
@@ -61,6 +67,11 @@ export async function describeRollup(
     lines.push(`  challenger ${sender}: ${formatEther(reward)} BNB of rewards to withdraw`);
   }
   return { lines, needs };
+}
+
+function formatRole({ role, term, isReady, lagSeconds }: RoleStatus): string {
+  if (role === "standby") return `standby, ${isReady ? "ready" : "not ready"}, ${lagSeconds.toFixed(1)} s behind`;
+  return term === 0 ? role : `${role} in term ${term}`;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { within } from "../../../runtime/async/abort";
 import type { RelayerConfig } from "../../config/config";
 import { progressResponseSchema, type RollupProgress } from "../../layer2/follower/nodeMessages";
+import { ROLE_STATUS_PATH, type RoleStatus } from "../../layer2/probe/roleMonitor";
 
 /** Timeout of requests to a process on this machine. */
 const TIMEOUT_MS = 5_000;
@@ -17,6 +18,8 @@ export type OwnProcess =
        * it yet.
        */
       readonly progress: RollupProgress | undefined;
+      /** The role of the process's sequencer. Undefined if it has none. */
+      readonly sequencer?: RoleStatus;
     };
 
 /** URL of the relayer's API on this machine. */
@@ -41,8 +44,10 @@ export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal):
       const { ready, reasons } = (await response.json()) as { readonly ready: boolean; readonly reasons: string[] };
       const followed = await get("/rollup/progress");
       const progress = followed.ok ? progressResponseSchema.parse(await followed.json()) : undefined;
+      const role = config.roles.sequencer ? await get(ROLE_STATUS_PATH) : undefined;
       return {
         ...{ kind: "responding", ready, reasons },
+        ...(role?.ok === true && { sequencer: (await role.json()) as RoleStatus }),
         progress: progress && { ...progress, invalidBatch: progress.invalidBatch },
       };
     });

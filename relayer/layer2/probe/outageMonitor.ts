@@ -10,6 +10,10 @@ const RESPONSE_TIMEOUT_MS = 2_000;
 /** An outage is logged once it has lasted this long, so that an ordinary start logs no warning. */
 const LOG_AFTER_MS = 10_000;
 
+/** Returns false if there is no outage, or if the process runs no timeouts only because it is a standby. */
+const isFault = <Cause extends string>(outage: Cause | undefined): outage is Cause =>
+  outage !== undefined && outage !== "standby";
+
 /** Whether a sequencer times out overdue sessions. */
 export interface TimeoutStatus {
   /** The reason why timeouts are suspended. It is absent while they run. */
@@ -38,7 +42,7 @@ export class OutageMonitor {
   constructor(private readonly deps: OutageMonitorDeps) {
     this.status = { outage: "recovering", origin: deps.probe?.origin };
     // Prometheus can compute an increase only for a series that existed before.
-    for (const cause of Object.keys(OUTAGES)) deps.metrics.l2TimeoutsSuspended.inc({ cause }, 0);
+    for (const cause of Object.keys(OUTAGES).filter(isFault)) deps.metrics.l2TimeoutsSuspended.inc({ cause }, 0);
   }
 
   /** Runs until `signal` aborts. */
@@ -51,7 +55,7 @@ export class OutageMonitor {
       this.update(status);
       await clock.sleep(Math.max(0, began + INTERVAL_MS - clock.monotonic()), signal).catch(() => undefined);
       const seconds = (clock.monotonic() - began) / 1_000;
-      if (status.outage !== undefined) metrics.l2TimeoutsSuspended.inc({ cause: status.outage }, seconds);
+      if (isFault(status.outage)) metrics.l2TimeoutsSuspended.inc({ cause: status.outage }, seconds);
     }
   }
 
@@ -68,7 +72,7 @@ export class OutageMonitor {
   private update(status: TimeoutStatus): void {
     const { clock, log } = this.deps;
     this.status = status;
-    if (status.outage === undefined) {
+    if (!isFault(status.outage)) {
       if (this.current?.isLogged === true) log.info("timeouts resumed");
       this.current = undefined;
       return;

@@ -67,7 +67,28 @@ export function sequencerObserver(deps: {
       case "failed":
         return observeFailure(deps, PART, event);
       default:
-        return unreachable(event);
+        return observeFailover(deps, event);
     }
   };
+}
+
+function observeFailover(
+  { log, metrics }: { readonly log: Log; readonly metrics: Metrics },
+  event: SequencerEvent & { readonly kind: "role" | "session_ended" | "frames_lost" | "left_unposted" },
+): void {
+  switch (event.kind) {
+    case "role":
+      // `RoleMonitor` reports the role, because it must also do so when no events arrive.
+      return;
+    case "session_ended":
+      if (event.reason === "replaced") return log.info(event, "standby restarts from a checkpoint");
+      return log.warn(event, "sequencer stepped down");
+    case "frames_lost":
+      metrics.l2FramesLost.inc();
+      return log.error(event, "acknowledged frames are missing from the log");
+    case "left_unposted":
+      return log.warn(event, "stopping with unposted batches");
+    default:
+      return unreachable(event);
+  }
 }

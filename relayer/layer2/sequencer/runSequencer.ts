@@ -24,6 +24,8 @@ import { STALL_MS } from "./intake/outages";
 import { Poster } from "./posting/poster";
 import { Sequencer, type SequencerOptions } from "./sequencer";
 import type { StakeSource } from "./sequencerPorts";
+import { FileLogStore } from "./storage/fileLogStore";
+import { logScope, type LogStore } from "./storage/logPort";
 import { Sidecars } from "./posting/sidecars";
 import { ChainStakes, NO_STAKES } from "./quotas/stakes";
 
@@ -78,6 +80,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
   const sequencer = new Sequencer(optionsOf(deps, domain), {
     ...{ crypto, digests, rules, clock, emit },
+    logs: await logStoreOf(deps),
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,
     stakes: stakesOf(deps),
@@ -110,6 +113,14 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
       }
     },
   };
+}
+
+async function logStoreOf({ config, chainId, rollup, clock }: SequencerRunDeps): Promise<LogStore> {
+  const scope = logScope(chainId, rollup);
+  if (config.postgres === undefined) return new FileLogStore(config.directory, scope);
+  // Imported lazily, because the default setup does not need the PostgreSQL driver in this thread.
+  const { PostgresLogStore } = await import("./storage/postgres/postgresLogStore");
+  return new PostgresLogStore(config.postgres, scope, clock);
 }
 
 /** Returns the source of stakes. Any transaction or quota delegation can cause a read, so reads count as visitors'. */
@@ -174,7 +185,7 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
 
 /** Derives the sequencer's options from its configuration and the rollup contract's constants. */
 export function optionsOf(
-  { config, chainId, rollup, pollMs }: Pick<SequencerRunDeps, "config" | "chainId" | "rollup" | "pollMs">,
+  { config, pollMs }: Pick<SequencerRunDeps, "config" | "pollMs">,
   { openSeconds, challengeSeconds, rates }: Pick<RollupDomain, "openSeconds" | "challengeSeconds" | "rates">,
 ): SequencerOptions {
   const { mode, batch, quotas } = config;
@@ -182,8 +193,6 @@ export function optionsOf(
   const work = { rates, challengeSeconds };
   const { gas, entries } = workLimits(work);
   return {
-    directory: config.directory,
-    scope: `${chainId}:${rollup}`,
     limits: {
       ...limits,
       transactions: batch.transactions,

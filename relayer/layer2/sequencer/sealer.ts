@@ -4,7 +4,7 @@ import type { Change } from "./execution/draft";
 import { parentOf, type Parent } from "./batches/nextHeader";
 import { Progress } from "./execution/receipts";
 import type { RecoveredState, RecoveryDeps, RecoveryOptions } from "./recovery/recovery";
-import { writeState } from "./storage/stateFile";
+import { encodeState } from "./storage/stateFile";
 
 export interface SealerOptions extends RecoveryOptions {
   /** The sequencer stops accepting transactions when this many sealed batches are waiting to be posted. */
@@ -42,11 +42,11 @@ export class Sealer {
 
   /**
    * Returns true if a batch is due even when it is empty. The first batch launches the rollup, and later empty batches
-   * prevent posting from opening to everyone.
+   * announce a takeover or prevent posting from opening to everyone.
    */
-  isEmptyBatchDue({ engine, time }: RecoveredState): boolean {
+  isEmptyBatchDue({ engine, time, isUnannounced }: RecoveredState): boolean {
     const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
-    return engine.sealed === 0n || now >= time + BigInt(this.options.heartbeatSeconds);
+    return engine.sealed === 0n || isUnannounced || now >= time + BigInt(this.options.heartbeatSeconds);
   }
 
   async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
@@ -68,7 +68,8 @@ export class Sealer {
   }
 
   /** Returns the milliseconds until the open batch is sealed, unless it fills up sooner. */
-  nextSealMs({ engine, batcher, openedAt, holdMs }: RecoveredState): number {
+  nextSealMs({ engine, batcher, openedAt, holdMs, isUnannounced }: RecoveredState): number {
+    if (isUnannounced) return 0;
     const { ageMs, ageBehindMs, emptyAgeMs } = this.options.limits;
     const batch = engine.open;
     const isEmpty = batch === undefined || (batch.transactions === 0 && batch.header.entries.length === 0);
@@ -90,7 +91,7 @@ export class Sealer {
     }
     const sealed = assembler.seal();
     const { header, segments, transactions } = sealed;
-    recovered.time = header.time;
+    [recovered.time, recovered.isUnannounced] = [header.time, false];
     await log.durable();
     this.progress.sealed = header.number;
     batcher.add(sealed);
@@ -109,7 +110,7 @@ export class Sealer {
     const state = { ledger: engine.ledger, number, time: recovered.time };
     // Keep a checkpoint from before any batch that can still be rolled back.
     const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
-    await log.checkpoint(number, oldest, (path) => writeState(path, state));
+    await log.checkpoint(number, oldest, encodeState(state));
     this.deps.emit({
       kind: "checkpointed",
       batch: number,

@@ -1,5 +1,3 @@
-import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
@@ -13,8 +11,8 @@ import { Shares } from "./quotas/shares";
 import type { Priority } from "./batches/workBudget";
 import { RebaseNeeded } from "./batches/batcher";
 import { diagnose } from "./intake/diagnosis";
-import { lockDirectory } from "./storage/directoryLock";
-import { LOANS, readManifest } from "./storage/logManifest";
+import { SessionEnded, type LogSession, type LogStore } from "./storage/logPort";
+import { InFlight } from "./intake/inFlight";
 import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
 import type { Change } from "./execution/draft";
 import type { BatchHeader, Engine, SealedBatch } from "./execution/engine";
@@ -26,6 +24,8 @@ import type { StakeSource } from "./sequencerPorts";
 import { Quotas, type QuotaTerms } from "./quotas/quotas";
 import { Progress, Receipts, type Receipt } from "./execution/receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps } from "./recovery/recovery";
+import type { Failover } from "./recovery/failover";
+import { Leadership } from "./recovery/leadership";
 import { rejected, type RejectedTransaction } from "./rejections";
 import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { Reachability, Stalls, type Outage } from "./intake/outages";
@@ -47,6 +47,7 @@ export interface SequencerOptions extends SealerOptions {
 }
 
 export interface SequencerDeps extends RecoveryDeps {
+  readonly logs: LogStore;
   readonly recovery: SignatureRecovery;
   readonly stakes: StakeSource;
   /** Whether to post batches to L1. If false, batches are only sealed. */
@@ -97,6 +98,12 @@ export class Sequencer {
   private readonly mempool: Mempool<Candidate>;
   private readonly recovery: Recovery;
   private readonly sealer: Sealer;
+  private readonly leadership: Leadership;
+  private readonly inFlight = new InFlight();
+  /** Aborts when `drain` has finished. */
+  private readonly drained = new AbortController();
+  private isDraining = false;
+  private running: Promise<unknown> = Promise.resolve();
   private readonly listeners = new Set<(notification: SequencerNotification) => void>();
   private readonly searches: SourceLimit;
   private readonly reachability: Reachability;
@@ -114,7 +121,7 @@ export class Sequencer {
   ) {
     this.receipts = new Receipts(options.receipts);
     this.mempool = new Mempool<Candidate>(options.mempool);
-    this.shares = new Shares(join(options.directory, LOANS), deps.stakes, deps.clock);
+    this.shares = new Shares(deps.stakes, deps.clock);
     const { receipts, progress, shares } = this;
     const quotas = new Quotas(options.quotas, deps.clock);
     const emit: SequencerDeps["emit"] = (event) => {
@@ -123,6 +130,11 @@ export class Sequencer {
     };
     this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
     this.sealer = new Sealer(options, deps, progress, (changes) => this.publish({ receipts: [], changes }));
+    this.leadership = new Leadership(deps, options.pollMs, {
+      lead: (session, failover, signal) => this.lead(session, failover, signal),
+      isRecovered: () => this.recovered !== undefined,
+      interrupt: () => this.interrupt(),
+    });
     this.searches = new SourceLimit(SEARCHES, deps.clock, ALL_SEARCHES);
     this.reachability = new Reachability(deps.clock);
     this.stalls = new Stalls(options.stallMs, deps.clock, () => this.recovered?.timeouts.suspend());
@@ -132,6 +144,7 @@ export class Sequencer {
       recoveries: new SourceLimit(RECOVERIES, deps.clock),
       ...{ quotas, shares, rates: options.work.rates, sponsored: options.quotas.sponsored },
       mempool: this.mempool,
+      inFlight: this.inFlight,
       pending: () => this.pending(),
       receiptOf: (hash) => this.receipts.get(hash),
       closed: () => this.whyClosed(),
@@ -142,7 +155,7 @@ export class Sequencer {
     });
   }
 
-  /** The pending state; undefined during a recovery. */
+  /** The pending state. It is undefined unless this process is the leader and serves clients. */
   get state():
     | {
         readonly leaf: (index: number) => Leaf | undefined;
@@ -151,7 +164,7 @@ export class Sequencer {
         readonly halt: Halt;
       }
     | undefined {
-    const { recovered } = this;
+    const recovered = this.served();
     if (recovered === undefined) return undefined;
     return {
       leaf: (index) => leafOf(recovered.engine, index),
@@ -161,13 +174,20 @@ export class Sequencer {
     };
   }
 
-  /** Throws while the sequencer is recovering, because it accepts no transactions then. */
+  /** Throws unless the sequencer accepts transactions. */
   requireTaking(): void {
-    if (this.recovered === undefined) {
+    if (this.served() === undefined) {
       throw new Error(
         "the sequencer is not accepting transactions yet, because the pending state of layer 2 is being recovered",
       );
     }
+  }
+
+  /** Throws unless the sequencer accepts transactions, or is a standby that could take over now. */
+  requireReady(): void {
+    const { role, isReady } = this.leadership.role;
+    if (role !== "standby") return this.requireTaking();
+    if (!isReady) throw new Error("the standby has not caught up with the log, or cannot read layer 1");
   }
 
   /** Records the result of a probe of the public origin, and returns the current outage, if there is one. */
@@ -201,27 +221,81 @@ export class Sequencer {
     return () => this.listeners.delete(listener);
   }
 
-  /** Runs the sequencer until `signal` aborts. Rejects on an error that requires operator action. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { directory } = this.options;
-    await mkdir(directory, { recursive: true });
-    const lock = lockDirectory(directory);
-    try {
-      // The manifest's version also covers the quota delegations, so it is checked before they are read.
-      await readManifest(directory);
-      await this.shares.load();
-      const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
-      await this.repeat("sequencer", (until) => this.runRecovered(until), isFatal, signal);
-    } finally {
-      lock.release();
-      this.rejectWaiting();
+  /** Runs the sequencer until `signal` aborts or `drain` ends. Rejects on an error that requires operator action. */
+  run(signal: AbortSignal): Promise<void> {
+    const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
+    const until = AbortSignal.any([signal, this.drained.signal]);
+    const running = this.repeat("sequencer", () => this.leadership.runSession(until), isFatal, until).finally(() =>
+      this.deps.logs.close(),
+    );
+    this.running = running.catch(() => undefined);
+    return running;
+  }
+
+  /**
+   * Stops serving clients and ends `run`, so that the process can stop. If a standby is ready, it can take over at once.
+   * Otherwise, a leader first seals and posts everything that it has acknowledged, until `signal` aborts.
+   */
+  async drain(signal: AbortSignal): Promise<void> {
+    const recovered = this.served();
+    if (recovered !== undefined && !(await this.leadership.hasStandby(signal).catch(() => true))) {
+      await this.postEverything(recovered, signal);
     }
+    this.drained.abort();
+    await orAborted(this.running, signal).catch(() => undefined);
+  }
+
+  private async postEverything(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { engine, batcher, nextHeader } = recovered;
+    const notifier = this.notifier.listen();
+    const unposted = (): number => Number((engine.open?.header.number ?? engine.sealed) - batcher.posted);
+    const canPost = (): boolean => this.recovered === recovered && this.deps.send && !nextHeader.isUnavailable;
+    this.isDraining = true;
+    this.notifier.notify();
+    while (this.mempool.length + unposted() > 0 && canPost() && !signal.aborted) {
+      await notifier.wait(this.options.pollMs, signal);
+    }
+    if (unposted() > 0) this.deps.emit({ kind: "left_unposted", unposted: unposted() });
+  }
+
+  /** Returns the recovered state if clients may see it. */
+  private served(): RecoveredState | undefined {
+    return this.leadership.isLeader && !this.isDraining ? this.recovered : undefined;
+  }
+
+  /** Ends the requests in flight without a result, because their transactions may or may not be in the log. */
+  private interrupt(): void {
+    this.inFlight.interrupt();
+    this.rejectWaiting();
+    this.recovered?.timeouts.suspend();
   }
 
   /** Recovers and runs until the next recovery is needed. */
-  private async runRecovered(signal: AbortSignal): Promise<void> {
-    const recovered = await this.recovery.recover(signal);
-    this.recovered = recovered;
+  private async lead(session: LogSession, failover: Failover, signal: AbortSignal): Promise<void> {
+    const recovered = await this.recovery.recover(session, failover, signal);
+    try {
+      const { loans } = session;
+      await this.shares.load({
+        all: () => loans.all(),
+        put: (loan) => this.inFlight.track(loans.put(loan)),
+        remove: (loan) => this.inFlight.track(loans.remove(loan)),
+      });
+      this.recovered = recovered;
+      this.progress.posted = recovered.batcher.posted;
+      this.leadership.report();
+      await this.runRecovered(recovered, signal);
+    } finally {
+      this.recovered = undefined;
+      await recovered.log.close().catch((error: unknown) => {
+        if (!(error instanceof SessionEnded)) this.deps.emit({ kind: "failed", part: "log", error, retryInMs: 0 });
+      });
+      // Let the last receipts reach their requests. If the process is stepping down, it then interrupts the others.
+      await setImmediate();
+      if (!signal.aborted) this.rejectWaiting();
+    }
+  }
+
+  private async runRecovered(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: recovered.batcher.posted });
     const end = new AbortController();
     const until = AbortSignal.any([signal, end.signal]);
@@ -238,10 +312,6 @@ export class Sequencer {
     } finally {
       end.abort();
       await Promise.allSettled(parts);
-      this.recovered = undefined;
-      await recovered.log
-        .close()
-        .catch((error: unknown) => this.deps.emit({ kind: "failed", part: "log", error, retryInMs: 0 }));
     }
   }
 
@@ -296,7 +366,8 @@ export class Sequencer {
   }
 
   private outage(): Outage | undefined {
-    if (this.recovered === undefined) return "recovering";
+    if (this.recovered === undefined) return this.leadership.role.role === "standby" ? "standby" : "recovering";
+    if (this.served() === undefined) return this.isDraining ? "recovering" : "lease";
     const { nextHeader, batcher, engine } = this.recovered;
     if (nextHeader.isUnavailable) return "layer1";
     if (this.stalls.isStalled) return "stalled";
@@ -326,7 +397,7 @@ export class Sequencer {
         await notifier.wait(this.options.pollMs, signal);
         continue;
       }
-      if (this.sealer.sealIsDue(recovered)) {
+      if (this.sealer.sealIsDue(recovered) || this.isDrained()) {
         await this.stalls.watch(() => this.sealer.seal(recovered));
         continue;
       }
@@ -397,7 +468,8 @@ export class Sequencer {
   }
 
   /** Acknowledges executed transactions once they are on disk. */
-  private acknowledge({ log, unpublished }: RecoveredState, accepted: readonly Accepted[]): void {
+  private acknowledge(recovered: RecoveredState, accepted: readonly Accepted[]): void {
+    const { log, unpublished } = recovered;
     const changes = unpublished.splice(0);
     const receipts = accepted.map(({ receipt }) => receipt);
     this.chunks += 1;
@@ -410,8 +482,15 @@ export class Sequencer {
           this.publish({ receipts, changes });
           this.deps.emit({ kind: "accepted", count: receipts.length, waiting: this.mempool.length });
         },
-        // Never acknowledge a transaction that may not be on disk. `execute` fails with the same error.
-        () => undefined,
+        () => {
+          // The pending state now has transactions that may not be in the log, so nothing more is answered from it.
+          // `execute` fails with the same error.
+          if (this.recovered === recovered) this.recovered = undefined;
+          this.interrupt();
+          // No request receives this result. It keeps a resubmission from waiting for this attempt forever.
+          for (const { candidate } of accepted) candidate.settle({ hash: candidate.hash, rejected: rejected("BUSY") });
+          this.leadership.report();
+        },
       )
       .finally(() => {
         this.chunks -= 1;
@@ -481,6 +560,7 @@ export class Sequencer {
   /** Opens a batch if there is anything to include in it. Returns true if a batch is now open. */
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine } = recovered;
+    if (this.isDrained()) return false;
     // L1 queue entries wait too. A batch opened now would have a stale timestamp once the rate limit lets it be posted.
     // While layer 1 is unavailable, only `readAhead` keeps trying, so that no transaction waits for a failing request.
     if (recovered.batcher.budget.allowance(engine, "seat") === undefined || recovered.nextHeader.isUnavailable) {
@@ -497,10 +577,15 @@ export class Sequencer {
     return false;
   }
 
+  /** Returns true if the process is stopping and has executed its last transaction. */
+  private isDrained(): boolean {
+    return this.isDraining && this.mempool.length === 0;
+  }
+
   // ---- reading
 
   private pending() {
-    const { recovered } = this;
+    const recovered = this.served();
     if (recovered === undefined) return undefined;
     return { leaf: (index: number) => leafOf(recovered.engine, index), reservations: recovered.reservations };
   }
@@ -514,7 +599,7 @@ export class Sequencer {
   }
 
   private isFull(): boolean {
-    return this.recovered === undefined || this.recovered.batcher.unposted >= this.options.maxUnposted;
+    return (this.served()?.batcher.unposted ?? Infinity) >= this.options.maxUnposted;
   }
 
   private publish(notification: SequencerNotification): void {

@@ -1,4 +1,20 @@
 import type { RejectionCode } from "./rejections";
+import type { SessionEnded } from "./storage/logPort";
+
+/** What a sequencer's process is doing. */
+export interface RoleReport {
+  /**
+   * A `leader` serves clients, and a `standby` replays the log of another process. A process is `recovering` while it
+   * has the log to itself but cannot serve, for example because it is starting or its lease has lapsed.
+   */
+  readonly role: "leader" | "standby" | "recovering";
+  /** The term of this process's lease. It is 0 on a standby, and for a log in files. */
+  readonly term: number;
+  /** True on a leader, and on a standby that could take over now. */
+  readonly isReady: boolean;
+  /** Time since a standby last reached the end of the log. It is 0 in the other roles. */
+  readonly lagSeconds: number;
+}
 
 /** Events that the sequencer emits for logging and metrics. */
 export type SequencerEvent =
@@ -39,6 +55,12 @@ export type SequencerEvent =
   | { readonly kind: "posting_rejected"; readonly batch: bigint; readonly error: string; readonly message: string }
   | { readonly kind: "rolled_back"; readonly to: bigint; readonly from: bigint }
   | { readonly kind: "checkpointed"; readonly batch: bigint; readonly milliseconds: number }
+  /** Emitted when the role changes, and about once a second if the log is shared. */
+  | { readonly kind: "role"; readonly report: RoleReport }
+  | { readonly kind: "session_ended"; readonly reason: SessionEnded["reason"] }
+  | { readonly kind: "frames_lost"; readonly position: bigint; readonly term: number }
+  /** The process is stopping, and these many batches stay in the log until its next start. */
+  | { readonly kind: "left_unposted"; readonly unposted: number }
   | { readonly kind: "failed"; readonly part: string; readonly error: unknown; readonly retryInMs: number };
 
 export type EmitSequencer = (event: SequencerEvent) => void;

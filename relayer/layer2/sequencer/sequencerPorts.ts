@@ -93,6 +93,8 @@ export interface ChainState {
   readonly time: bigint;
   /** The account that posted the batch. */
   readonly poster: Uint8Array;
+  /** The accounts that posted the batches since the last final one, in lowercase hex. */
+  readonly posters: ReadonlySet<string>;
   /** A copy; the caller may modify it. */
   readonly ledger: Ledger;
   /** State hashes of the batches since the last final one, in lowercase hex. */

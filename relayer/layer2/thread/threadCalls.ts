@@ -61,11 +61,13 @@ export type ThreadCalls = {
   readonly open: (signal: AbortSignal) => Promise<void>;
   /** Runs the roles until `signal` aborts. Rejects on an error that requires operator action. */
   readonly run: (signal: AbortSignal) => Promise<void>;
+  /** Hands over to a standby, or posts the open batch (see `Sequencer.drain`). It needs a sequencer. */
+  readonly drain: (signal: AbortSignal) => Promise<void>;
   /** Ends the roles, and saves and closes their state. */
   readonly close: (signal: AbortSignal) => Promise<void>;
   /** Ends the thread. */
   readonly exit: () => void;
-  /** Rejects with the reason if the sequencer is not accepting transactions. */
+  /** Rejects with the reason if the sequencer neither accepts transactions nor is a ready standby. */
   readonly check: (signal: AbortSignal) => Promise<void>;
   /** Passes on the result of a probe, and returns the sequencer's current outage. It needs a sequencer. */
   readonly probed: (hasSucceeded: boolean, signal: AbortSignal) => Outage | undefined;

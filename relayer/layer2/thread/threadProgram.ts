@@ -21,9 +21,10 @@ const calls: ThreadCalls = {
     roles = await openRoles(settings, threadPorts(link, settings), peers, signal);
   },
   run: async (signal) => roles?.run(signal),
+  drain: (signal) => sequencer().sequencer.drain(signal),
   close: async () => roles?.close(),
   exit: () => process.exit(0),
-  check: async () => roles?.sequencer?.sequencer.requireTaking(),
+  check: async () => roles?.sequencer?.sequencer.requireReady(),
   probed: (hasSucceeded) => sequencer().sequencer.probed(hasSucceeded),
   progress: () => roles?.runner.progress,
   announce: (peerUrls) => peers.announce(peerUrls),

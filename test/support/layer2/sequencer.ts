@@ -15,6 +15,7 @@ import type { SequencerEvent } from "../../../relayer/layer2/sequencer/sequencer
 import { hardLimits, workLimits } from "../../../relayer/layer2/sequencer/batches/batchLimits";
 import type {
   ChainHead,
+  ChainState,
   PostingChain,
   PostingOutcome,
   QueueSource,
@@ -24,6 +25,8 @@ import type {
   StateSource,
 } from "../../../relayer/layer2/sequencer/sequencerPorts";
 import { Sequencer, type SequencerOptions } from "../../../relayer/layer2/sequencer/sequencer";
+import { FileLogStore } from "../../../relayer/layer2/sequencer/storage/fileLogStore";
+import type { LogStore } from "../../../relayer/layer2/sequencer/storage/logPort";
 import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
@@ -39,7 +42,7 @@ import {
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 
-const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
+export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 const WORK: RateLimitParams = { rates: WORK_RATES, challengeSeconds: 604_800n };
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
@@ -185,21 +188,22 @@ export class MemoryChain implements PostingChain, QueueSource {
   }
 }
 
-/** Hashes of the states that the chain's batches left. */
-export const passedBy = ({ batches }: MemoryChain): ReadonlySet<string> =>
-  new Set(batches.map(({ batch }) => hexlify(claimedState(crypto, batch))));
+/** What a follower knows about the chain's batches: who posted them, and the hashes of the states that they left. */
+export const historyOf = ({ batches, latest }: MemoryChain): Pick<ChainState, "poster" | "posters" | "passed"> => ({
+  poster: latest.batch.poster,
+  posters: new Set(batches.map(({ batch }) => hexlify(batch.poster))),
+  passed: new Set(batches.map(({ batch }) => hexlify(claimedState(crypto, batch)))),
+});
 
 /** Executes the chain's batches from the beginning. */
 export const statesOf = (chain: MemoryChain): StateSource => ({
   latest: async () => {
     if (chain.latest.batch.number !== 0n) throw new Error("this test begins with an empty chain");
-    const { time, poster } = chain.latest.batch;
-    return { number: 0n, time, poster, ledger: new Ledger(crypto), passed: passedBy(chain) };
+    return { number: 0n, time: chain.latest.batch.time, ledger: new Ledger(crypto), ...historyOf(chain) };
   },
 });
 
-export const OPTIONS: Omit<SequencerOptions, "directory"> = {
-  scope: SCOPE,
+export const OPTIONS: SequencerOptions = {
   work: WORK,
   limits: {
     transactions: 1_000,
@@ -235,7 +239,9 @@ export interface Running {
   readonly ended: Promise<void>;
 }
 
-export interface StartOptions extends Partial<Omit<SequencerOptions, "directory">> {
+export interface StartOptions extends Partial<SequencerOptions> {
+  /** Replaces the log in the directory. */
+  readonly logs?: LogStore;
   /** Receives the events, also those before it has started. */
   readonly events?: SequencerEvent[];
   readonly send?: boolean;
@@ -256,8 +262,18 @@ export function stakesOf(shares: Readonly<Record<number, number>>, developer?: n
   return { shareOf, readShare: async (owner) => shareOf(owner), developerOf: () => address };
 }
 
-/** Starts a sequencer on a chain in memory. */
+/** Opens the log that belongs to a directory. `onBothLogs` replaces the function while its tests run. */
+export const testLogs = { of: (directory: string): LogStore => new FileLogStore(directory, SCOPE) };
+
+/** Starts a sequencer on a chain in memory, and waits until it serves clients. */
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
+  const running = await launch(chain, directory, options);
+  await Promise.race([until(() => running.sequencer.state !== undefined), running.ended]);
+  return running;
+}
+
+/** Starts a sequencer on a chain in memory, which may become a standby. */
+export async function launch(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
   const {
     send = true,
     stakes = NO_STAKES,
@@ -269,8 +285,9 @@ export async function start(chain: MemoryChain, directory: string, options: Star
   const native = await createLedgerCrypto();
   const { events = [] } = options;
   const sequencer = new Sequencer(
-    { ...OPTIONS, ...rest, directory },
+    { ...OPTIONS, ...rest },
     {
+      logs: options.logs ?? testLogs.of(directory),
       crypto: native,
       digests,
       signers: new KnownSigners(native),
@@ -293,7 +310,6 @@ export async function start(chain: MemoryChain, directory: string, options: Star
   const end = new AbortController();
   const ended = sequencer.run(end.signal);
   ended.catch(() => undefined);
-  await Promise.race([until(() => sequencer.state !== undefined), ended]);
   const stop = async (): Promise<void> => {
     end.abort();
     await ended;

@@ -6,6 +6,7 @@ import type { KnownBatch } from "../../replica/knownBatch";
 import type { Sequencer } from "../sequencer";
 import { jsonOf } from "./leafJson";
 import { batchParams, indexParams, proofQuery, segmentParams } from "./requestMessages";
+import { stateOf } from "./stateRoutes";
 
 /** A leaf of a batch's state with its Merkle path. */
 export interface LeafProof {
@@ -34,7 +35,7 @@ export interface ChainArchive {
 /** Registers the routes that serve batches, their segments and Merkle proofs of leaves. */
 export function batchRoutes(
   api: FastifyInstance,
-  sequencer: Pick<Sequencer, "batch" | "progress">,
+  sequencer: Pick<Sequencer, "batch" | "progress" | "state">,
   archive: ChainArchive | undefined,
 ): void {
   const { progress } = sequencer;
@@ -51,6 +52,7 @@ export function batchRoutes(
 
   api.get("/rollup/batches/:number", async (request) => {
     const { number } = parseRequest(batchParams, request.params);
+    stateOf(sequencer);
     const sealed = sequencer.batch(number);
     const found = number > progress.posted ? undefined : archive?.batch(number);
     const unknown = notFound("UNKNOWN_BATCH", `batch ${number} is not known here`);
@@ -71,6 +73,7 @@ export function batchRoutes(
 
   api.get("/rollup/batches/:number/segments/:segment", async (request) => {
     const { number, segment } = parseRequest(segmentParams, request.params);
+    stateOf(sequencer);
     const sealed = sequencer.batch(number);
     const segments = sealed?.segments ?? (await archive?.segments(number, closing));
     const found = segments?.[segment];

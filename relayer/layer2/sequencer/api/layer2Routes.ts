@@ -1,6 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
 import type { DataRoute } from "../../../config/config";
+import type { Shares } from "../quotas/shares";
 import type { Sequencer } from "../sequencer";
 import { enableCors } from "./cors";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
@@ -50,7 +51,11 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
   });
 
   transactionRoutes(api, sequencer, rate);
-  loanRoutes(api, sequencer.shares, rollupDomain({ chainId, rollup }), rate);
+  const lend: Shares["lend"] = (lender, loan) => {
+    stateOf(sequencer);
+    return sequencer.shares.lend(lender, loan);
+  };
+  loanRoutes(api, { lend }, rollupDomain({ chainId, rollup }), rate);
   seatRoutes(api, deps, rate);
   stateRoutes(api, sequencer);
   batchRoutes(api, sequencer, archive);

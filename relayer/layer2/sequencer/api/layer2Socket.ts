@@ -10,6 +10,7 @@ import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
 import { mayRead, outsideSeat, requireScope, tableIndexOf } from "./seatLane";
+import { stateOf } from "./stateRoutes";
 import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
 /** The maximum number of topics that one connection can subscribe to. */
@@ -81,10 +82,11 @@ export class Layer2Socket implements SocketHandler {
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.
     const responded = this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
     const { state } = this.deps.sequencer;
-    if (!isSeat(source.id) || state === undefined || mayRead(state, source.id)) return;
-    // Close the connection, so that the tokens of past games cannot occupy the seat lane.
+    if (state !== undefined && (!isSeat(source.id) || mayRead(state, source.id))) return;
+    // Close the connection, so that the client looks for the leader, or so that the tokens of past games cannot occupy
+    // the seat lane.
     await responded;
-    throw outsideSeat();
+    throw new Error("this process does not serve the client");
   }
 
   closed(id: number): void {
@@ -152,6 +154,7 @@ export class Layer2Socket implements SocketHandler {
       const given = JSON.parse(text) as { readonly id?: unknown };
       if (typeof given?.id === "string" || typeof given?.id === "number") id = given.id;
       const message = clientMessage.parse(given);
+      stateOf(sequencer);
       if ("submit" in message) {
         requireScope(sequencer.state, client.source.id, message.submit);
         rate.require(client.source, message.submit.length - paid);

@@ -10,7 +10,7 @@ import { leafJson } from "./leafJson";
 import { PAGE, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
 import { requireScope, senderOf } from "./seatLane";
 
-/** Returns the pending state; throws BUSY while the sequencer recovers it. */
+/** Returns the pending state; throws BUSY with status 503 unless this process is the leader and serves clients. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
   if (state === undefined) throw new HttpError(503, "BUSY", busyMessage);
   return state;

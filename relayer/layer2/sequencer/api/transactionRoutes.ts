@@ -6,6 +6,7 @@ import type { Sequencer } from "../sequencer";
 import { receiptJson, resultJson } from "./apiJson";
 import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
 import { requireScope, senderOf } from "./seatLane";
+import { stateOf } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 
 /** Registers the routes that accept transactions and serve their receipts. */
@@ -25,7 +26,7 @@ export function transactionRoutes(
     if (transactions.reduce((sum, { length }) => sum + length, 0) > MAX_BODY_BYTES) {
       throw new HttpError(413, "OVERSIZED", `A request can contain at most ${MAX_BODY_BYTES} bytes of transactions.`);
     }
-    requireScope(sequencer.state, sender.id, transactions);
+    requireScope(stateOf(sequencer), sender.id, transactions);
     rate.require(sender, transactions.length);
     const results = await intake.submit(sender.address, transactions, sender.id);
     return { results: results.map((result) => resultJson(result, statusOf)) };
@@ -33,6 +34,7 @@ export function transactionRoutes(
 
   api.get("/rollup/transactions/:hash", async (request) => {
     const { hash } = parseRequest(hashParams, request.params);
+    stateOf(sequencer);
     const receipt = receipts.get(hash);
     if (receipt !== undefined) return receiptJson(receipt, statusOf);
     throw notFound(

@@ -4,14 +4,13 @@ import { RESULT, type Result } from "../../../../protocol/layer2/transition/resu
 import { readSigned, AT_BYTES } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { hexlify } from "ethers";
+import type { Undo } from "../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../runtime/errors";
 import type { Prepared } from "./assembler";
-import { Engine, type BatchHeader, type EngineDeps, type Execution, type SealedBatch } from "../execution/engine";
+import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/engine";
 import { decodeRecord, type LogRecord } from "../storage/logRecord";
 import { nonceOf } from "./pendingState";
-import { readState } from "../storage/stateFile";
-import type { Checkpoint } from "../storage/logManifest";
-import type { WriteAheadLog } from "../storage/writeAheadLog";
+import type { Checkpoint, LogSection, SequencerLog } from "../storage/logPort";
 
 /**
  * The maximum age of an unposted batch's timestamp, in seconds. Layer 1 accepts up to 15 minutes, and the margin allows
@@ -19,171 +18,173 @@ import type { WriteAheadLog } from "../storage/writeAheadLog";
  */
 export const STALE_SECONDS = 720n;
 
-/** Callbacks that receive the batches and transactions replayed from the write-ahead log. */
-export interface RecoveryEvents {
-  sealed(batch: SealedBatch): void;
+/** What a replay needs besides its engine. */
+export interface ReplayDeps {
+  readonly crypto: LedgerCrypto;
+  /** Runs a step that calls a game's rules, and repeats it while their code is unavailable. */
+  readonly insist: <Value>(step: () => Promise<Value>) => Promise<Value>;
+  /** Returns true if a batch that gives another result than the logged one may be built again. */
+  readonly mayRebuild: (batch: bigint) => boolean;
   executed(prepared: Prepared, execution: Execution & { readonly result: 0 }, nonce: bigint | undefined): void;
   dropped(prepared: Prepared, result: Exclude<Result, 0>): void;
 }
 
-/** The state restored from the write-ahead log. Replay stops at the first batch that must be rebuilt. */
-export interface Replayed {
-  readonly engine: Engine;
-  /** The timestamp of the latest sealed batch. */
-  readonly time: bigint;
-  /** Transactions to execute again on this state, in order; undefined if there are none. */
-  readonly again?: {
-    readonly transactions: readonly Prepared[];
-    /** Replaces the end of the log with the records of their execution. */
-    readonly write: (records: readonly Uint8Array[]) => Promise<WriteAheadLog>;
-  };
+/** The end of the log that has to be replaced, and the transactions in it. */
+export interface Rebuild {
+  /** The transactions to execute again, in order. */
+  readonly transactions: readonly Prepared[];
+  /** The first section to replace. */
+  readonly section: string;
+  /** The records at the start of that section that stay as they are. */
+  readonly retained: readonly Uint8Array[];
+}
+
+/** The part of the log that holds one batch. */
+interface Logged {
+  /** The section with the batch's first record, and that record's index in it. */
+  readonly section: LogSection;
+  readonly at: number;
+  /** The timestamp of the previous batch. */
+  readonly parentTime: bigint;
+  readonly transactions: Prepared[];
 }
 
 /** Returns the newest checkpoint at or before the given batch number. Throws LOG_DIVERGED if there is none. */
-function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
+export function checkpointFor(log: SequencerLog, number: bigint): Checkpoint {
   const found = log.checkpoints.findLast((each) => each.batch <= number);
   if (found !== undefined) return found;
   throw new RelayerError(
     "LOG_DIVERGED",
-    "Layer 1 rolled back past the oldest checkpoint of the write-ahead log. Move the log's directory elsewhere " +
-      "and restart to recover from the chain.",
+    "Layer 1 rolled back past the oldest checkpoint of the write-ahead log. Start with an empty directory or " +
+      "database and takeOver: true to recover from the chain.",
     { alert: true, context: { number, oldest: log.checkpoints[0]?.batch } },
   );
 }
 
 /**
- * Replays the write-ahead log to restore the sequencer's state. Batches up to `head.number` are already on layer 1 and
- * must reproduce their logged result.
+ * Replays the write-ahead log's records on an execution engine, and checks each sealed batch against its logged state
+ * hash.
  *
- * If a later batch gives a different result or its timestamp is too old to post, replay stops there. The transactions
- * from that batch onward are returned in `again` to be executed again.
+ * A standby replays for days, and learns only when it takes over which batches can still be posted. The replay
+ * therefore keeps what it needs to undo the recent batches.
  */
-export async function replay(
-  log: WriteAheadLog,
-  head: Head,
-  deps: EngineDeps,
-  events: RecoveryEvents,
-): Promise<Replayed> {
-  const checkpoint = checkpointFor(log, head.number);
-  const stored = await readState(log.pathOf(checkpoint.file), deps.crypto);
-  const engine = new Engine(stored.ledger, stored.number, deps);
-  const replaying = new Replaying(engine, stored.time, head, deps, events);
-  /** The end of the part of the log that remains unchanged. */
-  let end: { file: string; retained: readonly Uint8Array[] } = { file: checkpoint.next, retained: [] };
-  for await (const { file, records } of log.read(checkpoint)) {
-    for (const [at, bytes] of records.entries()) {
-      const isSealed = await replaying.take(decodeRecord(bytes));
-      if (isSealed) end = { file, retained: records.slice(0, at + 1) };
-    }
-  }
-  const { time, again: transactions } = replaying;
-  if (transactions === undefined) return { engine, time };
-  const write = async (written: readonly Uint8Array[]): Promise<WriteAheadLog> => {
-    await log.rewrite(end.file, [...end.retained, ...written]);
-    return log;
-  };
-  return { engine, time, again: { transactions, write } };
-}
+export class Replay {
+  /** The sealed batches that `forget` has not dropped, oldest first. */
+  private readonly batches: (Logged & { readonly sealed: SealedBatch; readonly undos: readonly Undo[] })[] = [];
+  /** What was logged after the latest of these batches. */
+  private rest: Logged | undefined;
+  /** True once a batch has given another result. From then on, transactions are only collected. */
+  private hasDiverged = false;
 
-interface Head {
-  readonly number: bigint;
-  readonly now: bigint;
-}
-
-/** Replays the write-ahead log's records on an execution engine, up to the first batch that must be rebuilt. */
-class Replaying {
-  /**
-   * The transactions to execute again, from the first batch that must be rebuilt onward. Undefined until such a batch
-   * is found.
-   */
-  again: Prepared[] | undefined;
-  /** Transactions of the open batch. */
-  private open: Prepared[] = [];
-
+  /** @param time The timestamp of the latest sealed batch. */
   constructor(
-    private readonly engine: Engine,
-    /** The timestamp of the latest sealed batch. */
+    readonly engine: Engine,
     public time: bigint,
-    private readonly head: Head,
-    private readonly deps: EngineDeps,
-    private readonly events: RecoveryEvents,
+    private readonly deps: ReplayDeps,
   ) {}
 
-  /** Replays one log record. Resolves to true if the record sealed a batch that does not need to be rebuilt. */
-  async take(record: LogRecord): Promise<boolean> {
-    const { engine, again } = this;
-    if (again !== undefined) {
-      if (record.kind === "transaction") again.push(prepare(record.bytes, this.deps));
-      return false;
+  get sealed(): readonly SealedBatch[] {
+    return this.batches.map(({ sealed }) => sealed);
+  }
+
+  /** Drops the batches before `number`, which can then no longer be posted or undone. */
+  forget(number: bigint): void {
+    while ((this.batches[0]?.sealed.header.number ?? number) < number) this.batches.shift();
+  }
+
+  /** Replays one record of a section. Throws LOG_DIVERGED if a batch gives another result and may not be rebuilt. */
+  async take(section: LogSection, at: number, record: LogRecord): Promise<void> {
+    const { engine, deps } = this;
+    const rest = (this.rest ??= { section, at, parentTime: this.time, transactions: [] });
+    if (record.kind === "transaction") {
+      const prepared = prepare(record.bytes, deps);
+      rest.transactions.push(prepared);
+      if (!this.hasDiverged) await this.execute(prepared);
     }
+    if (this.hasDiverged) return;
     switch (record.kind) {
       case "open":
-        this.begin(record.header);
-        return false;
+        // An empty batch was reopened.
+        if (engine.open !== undefined) engine.abandon();
+        return engine.begin(record.header);
       case "entries":
-        await engine.consume(record.count);
-        return false;
+        for (let count = 0; count < record.count; count++) await deps.insist(() => engine.consume(1));
+        return;
       case "cut":
-        engine.cut();
-        return false;
-      case "transaction":
-        await this.execute(prepare(record.bytes, this.deps));
-        return false;
+        return engine.cut();
       case "seal":
-        return this.seal(record);
+        return this.seal(record.stateHash, rest);
       case "dropped":
-        this.events.dropped(prepare(record.bytes, this.deps), record.result as Exclude<Result, 0>);
-        return false;
+        return deps.dropped(prepare(record.bytes, deps), record.result as Exclude<Result, 0>);
+      case "transaction":
+        return;
     }
   }
 
-  private begin(header: BatchHeader): void {
-    const { engine, head } = this;
-    // An empty batch was reopened.
-    if (engine.open !== undefined) engine.abandon();
-    this.open = [];
-    if (header.number > head.number && header.time + STALE_SECONDS < head.now) this.diverge(header.number);
-    else engine.begin(header);
+  /**
+   * Ends the replay. Undoes the first batch after `head` whose timestamp is too old to post, and all later ones.
+   * @returns What has to be executed again, because it was undone or gave another result.
+   * @throws LOG_DIVERGED if a batch that gave another result is on layer 1.
+   */
+  finish(head: { readonly number: bigint; readonly now: bigint }): Rebuild | undefined {
+    const { engine, batches, rest } = this;
+    if (this.hasDiverged && engine.sealed < head.number) throw diverged(engine.sealed + 1n);
+    const isStale = ({ number, time }: BatchHeader): boolean => number > head.number && time + STALE_SECONDS < head.now;
+    const first = batches.findIndex(({ sealed }) => isStale(sealed.header));
+    const undone = first === -1 ? [] : batches.splice(first);
+    const { open } = engine;
+    const isAbandoned = open !== undefined && (undone.length > 0 || isStale(open.header));
+    if (isAbandoned) engine.abandon();
+    for (const { undos } of undone.toReversed()) engine.unseal(undos);
+    // The next record that opens a batch supersedes an empty one, so the log needs no change for it.
+    const isRebuilt = this.hasDiverged || (isAbandoned && open.transactions + open.header.entries.length > 0);
+    const parts = [...undone, ...(rest !== undefined && isRebuilt ? [rest] : [])];
+    const [start] = parts;
+    if (start === undefined) return undefined;
+    this.time = start.parentTime;
+    const { name, records } = start.section;
+    return {
+      section: name,
+      retained: records.slice(0, start.at),
+      transactions: parts.flatMap((each) => each.transactions),
+    };
   }
 
   private async execute(prepared: Prepared): Promise<void> {
-    const { engine } = this;
+    const { engine, deps } = this;
     const nonce = nonceOf(engine, prepared);
-    this.open.push(prepared);
-    const number = engine.open?.header.number ?? 0n;
-    const execution = await engine.execute(prepared.signed);
-    if (execution.result !== RESULT.Applied) this.diverge(number);
-    else this.events.executed(prepared, execution, nonce);
+    const execution = await deps.insist(() => engine.execute(prepared.signed));
+    if (execution.result === RESULT.Applied) return deps.executed(prepared, execution, nonce);
+    engine.abandon();
+    this.diverge();
   }
 
-  private seal({ number, stateHash }: LogRecord & { readonly kind: "seal" }): boolean {
-    const sealed = this.engine.seal();
+  private seal(stateHash: Uint8Array, logged: Logged): void {
+    const { engine } = this;
+    const sealed = engine.seal();
     if (!same(sealed.state.hash, stateHash)) {
-      if (number > this.head.number) this.engine.unseal();
-      this.diverge(number);
-      return false;
+      engine.unseal(engine.undos);
+      return this.diverge();
     }
-    this.time = sealed.header.time;
-    this.open = [];
-    this.events.sealed(sealed);
-    return true;
+    this.batches.push({ ...logged, sealed, undos: engine.undos });
+    [this.time, this.rest] = [sealed.header.time, undefined];
   }
 
-  private diverge(number: bigint): void {
-    if (number <= this.head.number) {
-      throw new RelayerError(
-        "LOG_DIVERGED",
-        "Replaying the write-ahead log gives a result that differs from the batch on layer 1.",
-        {
-          alert: true,
-          context: { number },
-        },
-      );
-    }
-    if (this.engine.open !== undefined) this.engine.abandon();
-    this.again = this.open;
+  private diverge(): void {
+    const number = this.engine.sealed + 1n;
+    if (!this.deps.mayRebuild(number)) throw diverged(number);
+    this.hasDiverged = true;
   }
 }
+
+const diverged = (number: bigint): RelayerError =>
+  new RelayerError(
+    "LOG_DIVERGED",
+    `Replaying batch ${number} of the write-ahead log gives another result than the one that was logged. Run the ` +
+      "version that wrote the log. If the batch is not posted and no other sequencer is running, you can instead " +
+      "start once with takeOver: true to execute its transactions again.",
+    { alert: true, context: { number } },
+  );
 
 /**
  * Returns the transactions that were logged after the last sealed batch whose state hash is in `passed`, the set of
@@ -191,7 +192,7 @@ class Replaying {
  */
 export async function transactionsBehind(
   passed: ReadonlySet<string>,
-  log: WriteAheadLog,
+  log: SequencerLog,
   deps: { readonly crypto: LedgerCrypto },
 ): Promise<readonly Prepared[]> {
   let found: Prepared[] = [];

@@ -114,8 +114,8 @@ const SEGMENT_HEAD = 1;
  */
 export class Engine {
   private batch: OpenBatch | undefined;
-  /** Undo data of the last sealed batch. */
-  private undos: readonly Undo[] = [];
+  /** Undo data of the last sealed batch, for `unseal`. */
+  undos: readonly Undo[] = [];
   private listener: EngineListener | undefined;
 
   /** @param number The number of the batch whose resulting state `ledger` currently holds. */
@@ -313,14 +313,17 @@ export class Engine {
     if (undos.length > 0 || segment.results.length > 0) this.listener?.takenBack();
   }
 
-  /** Undoes the last sealed batch. Throws if a batch is currently open. */
-  unseal(): void {
+  /**
+   * Undoes the latest sealed batch. Throws if a batch is currently open.
+   * @param undos The value that `undos` had when that batch was sealed.
+   */
+  unseal(undos: readonly Undo[]): void {
     if (this.batch !== undefined) {
       throw new TypeError(
         `internal error: cannot undo the last sealed batch while batch ${this.batch.header.number} is open`,
       );
     }
-    this.revert(this.undos);
+    this.revert(undos);
     this.undos = [];
     this.number -= 1n;
     this.listener?.takenBack();

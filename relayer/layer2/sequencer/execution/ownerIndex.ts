@@ -138,18 +138,15 @@ export class OwnerIndex {
     }
   }
 
-  /**
-   * Rebuilds the index from all leaves.
-   * @param visit Called for every leaf, including empty ones.
-   */
-  rebuild(nextLeaf: number, visit?: (index: number, leaf: Leaf | undefined) => void): void {
+  /** Rebuilds the index from all leaves, and yields each of them, including empty ones. Iterate to the end. */
+  *rebuild(nextLeaf: number): Generator<Pick<Change, "index" | "after">> {
     const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
     for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
       lists.clear();
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
       if (found !== undefined) this.link(index, found, "add");
-      visit?.(index, found);
+      yield { index, after: found };
     }
   }
 

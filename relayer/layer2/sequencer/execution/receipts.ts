@@ -34,6 +34,10 @@ export class Receipts {
     return this.byHash.get(hashKey(hash));
   }
 
+  clear(): void {
+    this.byHash.clear();
+  }
+
   put(receipt: Receipt): void {
     this.byHash.set(hashKey(receipt.hash), receipt);
   }

@@ -15,6 +15,7 @@ import { priorityOf, type Payer, type Payment, type Quotas } from "../quotas/quo
 import { reservedEveryMs, type Applicant, type Reservations } from "../quotas/reservations";
 import type { Shares } from "../quotas/shares";
 import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
+import type { InFlight } from "./inFlight";
 import type { Mempool, Waiting } from "./mempool";
 import { rejected, type RejectedTransaction } from "../rejections";
 import { isSeat, type Source, type SourceLimit } from "../quotas/source";
@@ -70,6 +71,7 @@ export interface IntakeDeps extends DiagnosisDeps {
   readonly shares: Pick<Shares, "ofOwner" | "ofGame">;
   readonly sponsored: ReadonlySet<bigint>;
   readonly mempool: Mempool<Candidate>;
+  readonly inFlight: Pick<InFlight, "track">;
   /**
    * Per-source rate limit on signature recoveries in the execution thread. Such a recovery is needed when a
    * transaction's nonce or leaves changed while its signature was being verified.
@@ -141,14 +143,13 @@ export class Intake {
    * Submits transactions. Resolves with their results in the same order, once each one is durably stored or rejected.
    * @param address The key of the sender's IP address.
    * @param id The subject of the sender's client token or seat token, if it has one.
+   * @throws An `HttpError` with status 503 if the sequencer stops serving before it knows the results.
    */
-  async submit(
-    address: string,
-    transactions: readonly Uint8Array[],
-    id = address,
-  ): Promise<readonly SubmissionResult[]> {
+  submit(address: string, transactions: readonly Uint8Array[], id = address): Promise<readonly SubmissionResult[]> {
     const source = { id, address };
-    return Promise.all(isSeat(id) ? this.enterSeated(source, transactions) : await this.enter(source, transactions));
+    const results = async (): Promise<readonly SubmissionResult[]> =>
+      Promise.all(isSeat(id) ? this.enterSeated(source, transactions) : await this.enter(source, transactions));
+    return this.deps.inFlight.track(results());
   }
 
   /** Recovers the signer of a digest in this thread. Returns undefined for an invalid signature. */

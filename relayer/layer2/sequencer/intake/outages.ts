@@ -2,7 +2,9 @@ import type { Clock } from "../../../../runtime/ports";
 
 /** The reasons for which a player's move may be unable to arrive, each with a description for the operator. */
 export const OUTAGES = {
-  recovering: "the sequencer is starting or recovering its state",
+  recovering: "the sequencer is starting, stopping or recovering its state",
+  standby: "this process is a standby",
+  lease: "the sequencer cannot renew its lease in the database",
   stalled: "the write-ahead log or the layer 2 thread is stalled or overloaded",
   layer1: "the sequencer cannot read layer 1",
   full: "the sequencer has no room for moves until more batches are posted",

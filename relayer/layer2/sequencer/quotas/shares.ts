@@ -1,5 +1,3 @@
-import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import type { Loan } from "../../../../protocol/layer2/loan";
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
@@ -16,9 +14,9 @@ const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;
 
 /** A stored quota delegation (`Loan`). */
-interface Lent {
+export interface Lent {
   /**
-   * The delegation's file name. It is derived from the terms, so submitting the same signed delegation twice has no
+   * The delegation's name in its store. It is derived from the terms, so submitting the same signed delegation twice has no
    * effect.
    */
   readonly name: string;
@@ -31,9 +29,16 @@ interface Lent {
   readonly size: number;
 }
 
+/** Durable storage for quota delegations. Only the leader may change it. */
+export interface LoanStore {
+  all(): Promise<readonly Lent[]>;
+  put(loan: Lent): Promise<void>;
+  remove(loan: Lent): Promise<void>;
+}
+
 /**
  * Computes transaction quotas from staked COS. An owner has the quota of its own stake, minus what it has delegated to
- * others, plus what others have delegated to it. Each delegation is stored in its own file.
+ * others, plus what others have delegated to it.
  */
 export class Shares {
   private readonly loans = new Map<string, Lent>();
@@ -42,17 +47,21 @@ export class Shares {
   /** Ensures that delegations are stored one at a time. */
   private readonly writing = new Mutex();
 
+  private stored: LoanStore | undefined;
+
   constructor(
-    private readonly directory: string,
     private readonly stakes: StakeSource,
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  async load(): Promise<void> {
-    await mkdir(this.directory, { recursive: true });
-    for (const name of (await readdir(this.directory)).filter((each) => each.endsWith(".json"))) {
-      this.add(JSON.parse(await readFile(join(this.directory, name), "utf8")) as Lent);
-    }
+  /** Replaces all delegations with those in `store`, in which later ones are then stored too. */
+  load(store: LoanStore): Promise<void> {
+    return this.writing.runExclusive(async () => {
+      const loans = await store.all();
+      for (const each of [this.loans, this.parties]) each.clear();
+      for (const loan of loans) this.add(loan);
+      this.stored = store;
+    });
   }
 
   /** @param owner The owner's address, in lowercase. */
@@ -83,7 +92,9 @@ export class Shares {
   }
 
   private async store(loan: Lent): Promise<void> {
-    for (const old of this.loans.values()) if (!this.isRunning(old)) await this.remove(old);
+    const { stored } = this;
+    if (stored === undefined) throw new TypeError("internal error: the quota delegations have not been loaded");
+    for (const old of this.loans.values()) if (!this.isRunning(old)) await this.remove(old, stored);
     if (this.loans.has(loan.name)) return;
     const lent = this.running(`from ${loan.lender}`);
     if (lent.length >= MAX_OF_PARTY || sumOfShares(lent) + loan.shareBps > BPS) {
@@ -98,10 +109,8 @@ export class Shares {
     const smallest = rivals.reduce((a, b) => (b.size < a.size ? b : a), loan);
     if (rivals.length > 0 && smallest === loan)
       throw rejection("There are too many larger quota delegations. Delegate a larger share.");
-    if (rivals.length > 0) await this.remove(smallest);
-    const path = join(this.directory, loan.name);
-    await writeFile(`${path}.new`, JSON.stringify(loan), { flush: true });
-    await rename(`${path}.new`, path);
+    if (rivals.length > 0) await this.remove(smallest, stored);
+    await stored.put(loan);
     this.add(loan);
   }
 
@@ -132,8 +141,8 @@ export class Shares {
     for (const party of partiesOf(loan)) this.parties.set(party, [...(this.parties.get(party) ?? []), loan]);
   }
 
-  private async remove(loan: Lent): Promise<void> {
-    await rm(join(this.directory, loan.name), { force: true });
+  private async remove(loan: Lent, stored: LoanStore): Promise<void> {
+    await stored.remove(loan);
     this.loans.delete(loan.name);
     for (const party of partiesOf(loan)) {
       const rest = this.parties.get(party)?.filter((other) => other !== loan) ?? [];

@@ -46,10 +46,11 @@ export class ChainStates implements StateSource {
       const path = join(directory, "state.bin");
       const { ledger, batches } = node.replica;
       const passed = new Set(Array.from(batches, (known) => hexlify(claimedState(this.crypto, known.batch))));
+      const posters = new Set(Array.from(batches, (known) => hexlify(known.batch.poster)));
       await writeState(path, { ledger, number: batch.number, time: batch.time });
       const stored = await readState(path, this.crypto);
       if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();
-      return { ...stored, poster: batch.poster, passed };
+      return { ...stored, poster: batch.poster, posters, passed };
     } finally {
       await rm(directory, { recursive: true, force: true });
     }

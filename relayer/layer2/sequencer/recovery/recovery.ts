@@ -1,58 +1,55 @@
-import { join } from "node:path";
 import { hexlify } from "ethers";
-import { RESTORE_MARKER, restorePoint } from "../../../../runtime/backup/restoreMarker";
+import { insist } from "../../../../runtime/async/loop";
+import { TimeSlices } from "../../../../runtime/async/timeSlices";
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import { same } from "../../../../protocol/layer2/transition/authority";
-import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { MAX_QUEUE_LAG_SECONDS } from "../../../../protocol/layer2/transition/seats";
 import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
 import type { KnownSigners } from "../../signatures/knownSigners";
-import { Reservations } from "../quotas/reservations";
 import { Assembler, type Prepared } from "../batches/assembler";
 import { NextHeader, parentOf } from "../batches/nextHeader";
 import { Batcher, notFinal } from "../batches/batcher";
-import type { Change } from "../execution/draft";
-import { Engine, type EngineDeps, type RulesPort, type SealedBatch } from "../execution/engine";
+import { Engine, type RulesPort, type SealedBatch } from "../execution/engine";
 import type { EmitSequencer } from "../sequencerEvents";
-import { encodeRecord } from "../storage/logRecord";
-import { OwnerIndex } from "../execution/ownerIndex";
-import { leafOf, nonceOf, receiptOf } from "../batches/pendingState";
+import { decodeRecord, encodeRecord } from "../storage/logRecord";
+import { nonceOf, receiptOf } from "../batches/pendingState";
 import type { BatchLimits } from "../batches/batchLimits";
-import type { ChainHead, PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
+import type { ChainHead, ChainState, PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
 import type { Progress, Receipts } from "../execution/receipts";
 import { LEDGER_REJECTIONS, rejected } from "../rejections";
-import { replay, transactionsBehind, type Replayed } from "../batches/replay";
-import { writeState, type StoredState } from "../storage/stateFile";
-import { WriteAheadLog } from "../storage/writeAheadLog";
-import { FreeLeaves, placeAgain } from "../batches/freeLeaves";
-import { Timeouts } from "../intake/timeouts";
+import { Replay, checkpointFor, transactionsBehind } from "../batches/replay";
+import type { FinishLog, LogSession, SequencerLog } from "../storage/logPort";
+import { decodeState, encodeState, type StoredState } from "../storage/stateFile";
+import { placeAgain } from "../batches/freeLeaves";
 import { WorkBudget } from "../batches/workBudget";
 import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
+import type { Failover } from "./failover";
+import { Indexes, type PendingIndexes } from "./indexes";
+import { postedElsewhere, takeOverRequired } from "./takeOverErrors";
 
 /**
  * Maximum number of batches sealed to catch up with the L1 queue, so that acknowledged transactions become valid again.
  * The limit is needed because a flood of queue entries may never end.
  */
 const MAX_CATCH_UPS = 16;
-/** Time in seconds that a running sequencer is given to get a sealed batch onto the chain. */
-const POSTING_SECONDS = 90;
+/** Longest delay before layer 1 is read again. */
+const MAX_BACKOFF_MS = 2_000;
 
 /** The sequencer's working state, which every recovery rebuilds. */
-export interface RecoveredState {
-  readonly log: WriteAheadLog;
+export interface RecoveredState extends PendingIndexes {
+  readonly log: SequencerLog;
   readonly engine: Engine;
   readonly assembler: Assembler;
   readonly batcher: Batcher;
-  readonly index: OwnerIndex;
-  readonly freeLeaves: FreeLeaves;
-  readonly timeouts: Timeouts;
-  readonly reservations: Reservations;
   readonly nextHeader: NextHeader;
-  /** Changes of the pending state that are not published yet. */
-  readonly unpublished: Change[];
+  /**
+   * True from a confirmed takeover until the next batch is sealed. That batch is due at once, because it is what stops
+   * another sequencer with the same key.
+   */
+  isUnannounced: boolean;
   /** Timestamp of the latest sealed batch. */
   time: bigint;
   openedAt: number;
@@ -61,13 +58,9 @@ export interface RecoveredState {
 }
 
 export interface RecoveryOptions {
-  /** Directory of the write-ahead log. */
-  readonly directory: string;
-  /** Identifies the rollup. A log written for a different rollup is rejected. */
-  readonly scope: string;
   readonly limits: BatchLimits;
   readonly work: RateLimitParams;
-  /** Whether to continue from batches that another process posted with this sequencer's account. */
+  /** The operator's confirmation that no other sequencer with this key is running. It counts for one recovery. */
   readonly takeOver: boolean;
   /** Interval at which L1 is polled. */
   readonly pollMs: number;
@@ -85,11 +78,36 @@ export interface RecoveryDeps {
   readonly emit: EmitSequencer;
 }
 
+/** A state from which the sequencer can continue. */
+interface Restored {
+  readonly engine: Engine;
+  readonly indexes: Indexes;
+  /** The timestamp of the latest sealed batch. */
+  readonly time: bigint;
+  /** The sealed batches that may have to be posted. */
+  readonly sealed: readonly SealedBatch[];
+  /** The log, or the transactions to execute again together with the function that logs their execution. */
+  readonly log: SequencerLog | { readonly transactions: readonly Prepared[]; readonly write: FinishLog };
+}
+
+/** The parts of one attempt to recover. */
+interface Attempt {
+  readonly session: LogSession;
+  readonly failover: Pick<Failover, "follows" | "settled">;
+  readonly signal: AbortSignal;
+  /** True once the recovery has relied on the operator's confirmation. */
+  isTakeOver: boolean;
+  /** Number of transactions replayed so far. */
+  transactions: number;
+}
+
 /**
  * Restores the sequencer's pending state from the write-ahead log. If there is no log, or another sequencer has posted
  * a batch, it restores the state from L1 instead.
  */
 export class Recovery {
+  private isConfirmed: boolean;
+
   constructor(
     private readonly options: RecoveryOptions,
     private readonly deps: RecoveryDeps,
@@ -98,53 +116,34 @@ export class Recovery {
       readonly receipts: Receipts;
       readonly progress: Progress;
     },
-  ) {}
+  ) {
+    this.isConfirmed = options.takeOver;
+  }
 
   /**
-   * Recovers the pending state from disk and L1.
+   * Recovers the pending state from the log and L1. A standby stays in this call until it has become the leader.
    * @throws A non-retriable {@link RelayerError} if the operator has to intervene.
    */
-  async recover(signal: AbortSignal): Promise<RecoveredState> {
-    const { options, deps } = this;
-    const { clock, chain, emit } = deps;
+  async recover(session: LogSession, failover: Attempt["failover"], signal: AbortSignal): Promise<RecoveredState> {
+    const { clock, chain, emit } = this.deps;
+    const attempt: Attempt = { session, failover, signal, isTakeOver: false, transactions: 0 };
     const began = clock.monotonic();
-    const head = await chain.head(signal);
-    const restoredAt = await this.restoredAt(head);
-    let log = await WriteAheadLog.open(options.directory, options.scope);
-    if (log === undefined) {
-      const state = await deps.states.latest(signal);
-      if (state.number !== head.number) throw retriableError("the latest batch on chain changed while it was read");
-      const finish = await this.createLog(state);
-      log = await finish([]);
-    }
+    if (session.isCopy) this.requireConfirmation(attempt, takeOverRequired("copy"));
+    const log = await this.openLog(attempt);
     try {
-      const settled = await chain.settled(signal);
-      const sealed: SealedBatch[] = [];
-      let transactions = 0;
-      let latest = 0n;
-      const replayed = await replay(log, head, this.engineDeps(), {
-        sealed: (batch) => {
-          latest = batch.header.number;
-          if (latest >= settled.number) sealed.push(batch);
-          this.found.progress.sealed = latest;
-        },
-        executed: (prepared, execution, nonce) => {
-          transactions += 1;
-          this.found.receipts.put(receiptOf(prepared, execution, nonce));
-        },
-        dropped: (prepared, result) => this.drop(prepared, LEDGER_REJECTIONS[result]),
-      });
-      latest = replayed.engine.sealed;
-      const isForeign = async (found: SettledHead): Promise<boolean> => {
-        const own = sealed.find(({ header }) => header.number === found.number);
-        return own === undefined ? found.number > latest : !(await chain.isPosted(own, found, signal));
-      };
-      if (await isForeign(head)) {
-        if (!(await isForeign(settled))) throw notFinal(head.number);
-        return await this.takeOver(log, head, restoredAt, signal);
-      }
-      const recovered = await this.settleIn(log, replayed, sealed, head.number, signal);
-      emit({ kind: "recovered", batch: latest, transactions, milliseconds: Math.round(clock.monotonic() - began) });
+      const { replay, indexes } = await this.replayLog(log, attempt);
+      // A standby may have replayed for days, so everything about layer 1 is read again.
+      const { head, foreign } = await this.insist(() => this.compareWithLayer1(replay, signal), signal);
+      const budget = new WorkBudget(this.options.work, await this.insist(() => chain.work(signal), signal));
+      const restored =
+        foreign === undefined
+          ? continued(log, replay, indexes, head)
+          : await this.takeOver(log, head, foreign, attempt);
+      const recovered = await this.settleIn(restored, head.number, budget, attempt);
+      await session.adopt();
+      this.isConfirmed = false;
+      const [{ transactions }, milliseconds] = [attempt, Math.round(clock.monotonic() - began)];
+      emit({ kind: "recovered", batch: recovered.engine.sealed, transactions, milliseconds });
       return recovered;
     } catch (error) {
       await log.close().catch(() => undefined);
@@ -152,22 +151,87 @@ export class Recovery {
     }
   }
 
+  /** Opens the log. If there is none, the process that becomes the leader creates it from the state on layer 1. */
+  private async openLog(attempt: Attempt): Promise<SequencerLog> {
+    const { session, failover, signal } = attempt;
+    const { chain } = this.deps;
+    do {
+      const log = await session.open();
+      if (log !== undefined) return log;
+    } while (await failover.follows(signal));
+    const state = await this.insist(async () => this.stateAt(await chain.head(signal), signal), signal);
+    // A sequencer that is running posts at least one batch in every challenge window, and has a log.
+    const hasPosted = state.number > 0n && state.posters.has(hexlify(chain.poster));
+    if (hasPosted) this.requireConfirmation(attempt, takeOverRequired("empty"));
+    return (await session.create(state.number, encodeState(state)))([]);
+  }
+
+  /** Replays the log from a checkpoint, until this process is the leader and has reached the end. */
+  private async replayLog(log: SequencerLog, attempt: Attempt): Promise<{ replay: Replay; indexes: Indexes }> {
+    const { session, failover, signal } = attempt;
+    const { chain, signers } = this.deps;
+    const { receipts } = this.found;
+    const [head, settled] = await this.insist(() => Promise.all([chain.head(signal), chain.settled(signal)]), signal);
+    const checkpoint = checkpointFor(log, head.number);
+    const stored = await decodeState(checkpoint.file, await log.readCheckpoint(checkpoint), signers);
+    const { engine, indexes } = this.engineAt(stored);
+    await indexes.build(signal);
+    // Another leader may have replaced transactions of which this process still has receipts.
+    receipts.clear();
+    const isAlone = session.term !== undefined;
+    const replay = new Replay(engine, stored.time, {
+      crypto: signers,
+      insist: (step) => this.insist(step, signal),
+      // A standby that disagrees with the leader must never replace the leader's results with its own.
+      mayRebuild: (batch) => batch > head.number && (isAlone || this.isConfirmed),
+      executed: (prepared, execution, nonce) => {
+        attempt.transactions += 1;
+        receipts.put(receiptOf(prepared, execution, nonce));
+      },
+      dropped: (prepared, result) => this.drop(prepared, LEDGER_REJECTIONS[result]),
+    });
+    const slices = new TimeSlices();
+    for await (const section of log.read(checkpoint, () => failover.follows(signal))) {
+      for (const [at, bytes] of section.records.entries()) {
+        await replay.take(section, at, decodeRecord(bytes));
+        replay.forget(failover.settled > settled.number ? failover.settled : settled.number);
+        await slices.next();
+        signal.throwIfAborted();
+      }
+    }
+    return { replay, indexes };
+  }
+
+  /** Returns the latest batch on layer 1. If it is not from this log, `foreign` is the state after it. */
+  private async compareWithLayer1(
+    { sealed, engine }: Replay,
+    signal: AbortSignal,
+  ): Promise<{ readonly head: ChainHead; readonly foreign?: ChainState }> {
+    const { chain } = this.deps;
+    const isForeign = async (found: SettledHead): Promise<boolean> => {
+      const own = sealed.find(({ header }) => header.number === found.number);
+      return own === undefined ? found.number > engine.sealed : !(await chain.isPosted(own, found, signal));
+    };
+    const head = await chain.head(signal);
+    if (!(await isForeign(head))) return { head };
+    if (!(await isForeign(await chain.settled(signal)))) throw notFinal(head.number);
+    return { head, foreign: await this.stateAt(head, signal) };
+  }
+
   /**
-   * Builds the working state from a replayed log. If transactions must be re-executed, their new records atomically
-   * replace the end of the log.
+   * Builds the working state. If transactions must be re-executed, their new records atomically replace the end of the
+   * log.
    */
   private async settleIn(
-    log: WriteAheadLog | undefined,
-    { engine, time, again }: Replayed,
-    sealed: readonly SealedBatch[],
+    { engine, indexes, time, sealed, log }: Restored,
     head: bigint,
-    signal: AbortSignal,
+    budget: WorkBudget,
+    { signal, isTakeOver }: Attempt,
   ): Promise<RecoveredState> {
     const { options, deps } = this;
-    const budget = new WorkBudget(options.work, await deps.chain.work(signal));
     const batches = [...sealed];
-    let written = log;
-    if (again !== undefined) {
+    let written: SequencerLog;
+    if ("transactions" in log) {
       const records: Uint8Array[] = [];
       const assembler = new Assembler(engine, options.limits, (record) => records.push(encodeRecord(record)));
       const from = engine.sealed;
@@ -175,59 +239,28 @@ export class Recovery {
         assembler,
         budget,
         time,
-        again.transactions,
+        log.transactions,
         (batch) => batches.push(batch),
         signal,
       );
-      written = await again.write(records);
+      written = await log.write(records);
       deps.emit({ kind: "rebased", from, ...counts });
-    }
-    if (written === undefined) throw new TypeError("no log was written");
+    } else written = log;
     const batcher = new Batcher(deps.chain, deps.emit, head, budget);
     for (const batch of batches) batcher.add(batch);
     this.found.progress.sealed = engine.sealed;
-    const appended = written;
     return {
+      ...(await indexes.promote(signal)),
       log: written,
       engine,
-      assembler: new Assembler(engine, options.limits, (record) => appended.append(encodeRecord(record))),
+      assembler: new Assembler(engine, options.limits, (record) => written.append(encodeRecord(record))),
       batcher,
       nextHeader: new NextHeader(deps.queue, deps.clock),
-      ...this.follow(engine),
+      isUnannounced: isTakeOver,
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
       holdMs: 0,
     };
-  }
-
-  /** Builds the indexes over the pending state and keeps them up to date as the state changes. */
-  private follow(
-    engine: Engine,
-  ): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "unpublished"> {
-    const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
-    const freeLeaves = new FreeLeaves(this.deps.clock);
-    const timeouts = new Timeouts((leaf) => leafOf(engine, leaf), this.deps.clock, this.options.pollMs);
-    const reservations = new Reservations((leaf) => leafOf(engine, leaf), this.options.work.rates);
-    const unpublished: Change[] = [];
-    const rebuild = (): void => {
-      const { nextLeaf } = engine.ledger;
-      for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
-      const sessions = new Map<number, SessionLeaf>();
-      index.rebuild(nextLeaf, (leaf, after) => {
-        if (after?.kind === "Session") sessions.set(leaf, after);
-        for (const each of [freeLeaves, timeouts]) each.update([{ index: leaf, after }]);
-      });
-      reservations.restore(sessions, BigInt(Math.floor(this.deps.clock.now() / 1_000)));
-    };
-    rebuild();
-    engine.listen({
-      changed: (changes) => {
-        for (const each of [index, freeLeaves, timeouts, reservations]) each.update(changes);
-        unpublished.push(...changes);
-      },
-      takenBack: rebuild,
-    });
-    return { index, freeLeaves, timeouts, reservations, unpublished };
   }
 
   private async executeAgain(
@@ -244,7 +277,9 @@ export class Recovery {
     let dropped = 0;
     let catchUps = 0;
     const { entries } = this.options.limits;
+    const slices = new TimeSlices();
     for (const prepared of again) {
+      await slices.next();
       for (;;) {
         if (engine.open === undefined) {
           // Catch-up batches ignore the work budget, so they may have to wait for the L1 batch rate limit.
@@ -272,51 +307,37 @@ export class Recovery {
     return { again: again.length - dropped, dropped };
   }
 
-  /** Returns the Unix time in seconds of the first start after the log was restored from a backup, if it ever was. */
-  private restoredAt(head: ChainHead): Promise<bigint | undefined> {
-    return restorePoint(join(this.options.directory, RESTORE_MARKER), async () => this.now(head));
-  }
-
-  /** Returns the current Unix time in seconds, by the chain's clock or the local one, whichever is later. */
-  private now(head: ChainHead): bigint {
-    return [head.now, head.time, BigInt(Math.floor(this.deps.clock.now() / 1_000))].reduce((a, b) => (a > b ? a : b));
-  }
-
   /**
    * Continues from a posted batch that is not in this log, once the follower has verified that the batch is valid. If
-   * this sequencer's own account posted it, a second process may be running, so the operator must confirm by setting
-   * `takeOver`.
-   *
-   * A restored log needs no confirmation for a batch that was opened by `restoredAt`, even if it is mined later. Only a
-   * process that is still running can open one after that time. The restored sequencer first waits for as long as such
-   * a process needs to post its next batch. Otherwise it would post first, and stop the process that has the newer log.
+   * this sequencer's own account posted it, a second process may be running, so the operator must confirm.
    */
-  private async takeOver(
-    log: WriteAheadLog,
-    head: ChainHead,
-    restoredAt: bigint | undefined,
-    signal: AbortSignal,
-  ): Promise<RecoveredState> {
-    const { number, hash } = head;
-    const state = await this.deps.states.latest(signal);
-    if (state.number !== number) throw retriableError("the latest batch on chain changed while it was read");
-    if (!this.options.takeOver && same(state.poster, this.deps.chain.poster)) {
-      if (restoredAt === undefined || state.time > restoredAt) throw postedElsewhere(number, hash);
-      const quietSeconds = BigInt(Math.ceil((2 * this.options.limits.ageMs) / 1_000) + POSTING_SECONDS);
-      if (this.now(head) < state.time + quietSeconds)
-        throw retriableError("waiting to see whether the sequencer that was backed up is still posting batches");
-    }
+  private async takeOver(log: SequencerLog, head: ChainHead, state: ChainState, attempt: Attempt): Promise<Restored> {
+    if (same(state.poster, this.deps.chain.poster)) this.requireConfirmation(attempt, postedElsewhere(head));
     const transactions = await transactionsBehind(state.passed, log, this.deps);
     await log.close();
-    const write = await this.createLog(state);
-    const engine = new Engine(state.ledger, state.number, this.engineDeps());
-    const replayed: Replayed = { engine, time: state.time, again: { transactions, write } };
-    return this.settleIn(undefined, replayed, [], number, signal);
+    const write = await attempt.session.create(state.number, encodeState(state));
+    return { ...this.engineAt(state), time: state.time, sealed: [], log: { transactions, write } };
   }
 
-  private createLog(state: StoredState): Promise<(records: readonly Uint8Array[]) => Promise<WriteAheadLog>> {
-    const { directory, scope } = this.options;
-    return WriteAheadLog.create(directory, scope, state.number, (path) => writeState(path, state));
+  /** Throws `refusal` unless the operator has confirmed a takeover. */
+  private requireConfirmation(attempt: Attempt, refusal: RelayerError): void {
+    if (!this.isConfirmed) throw refusal;
+    attempt.isTakeOver = true;
+  }
+
+  /** Returns the follower's state after the batch `head`. */
+  private async stateAt(head: ChainHead, signal: AbortSignal): Promise<ChainState> {
+    const state = await this.deps.states.latest(signal);
+    if (state.number !== head.number) throw retriableError("the latest batch on chain changed while it was read");
+    return state;
+  }
+
+  /** Repeats a step that needs layer 1. Giving up would discard a replay that can have taken minutes. */
+  private insist<Value>(step: () => Promise<Value>, signal: AbortSignal): Promise<Value> {
+    const { clock, emit } = this.deps;
+    const onError = (error: unknown, retryInMs: number): void =>
+      emit({ kind: "failed", part: "sequencer", error, retryInMs });
+    return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal);
   }
 
   private drop(prepared: Prepared, code: Parameters<typeof rejected>[0]): void {
@@ -333,25 +354,27 @@ export class Recovery {
     });
   }
 
-  private engineDeps(): EngineDeps {
-    const { digests, signers, rules } = this.deps;
-    return { digests, crypto: signers, rules };
+  private engineAt({ ledger, number }: StoredState): Pick<Restored, "engine" | "indexes"> {
+    const { digests, signers, rules, clock } = this.deps;
+    const { work, pollMs } = this.options;
+    const engine = new Engine(ledger, number, { digests, crypto: signers, rules });
+    return { engine, indexes: new Indexes(engine, clock, { rates: work.rates, pollMs }) };
   }
+}
+
+/** Ends a replay of a log that layer 1 agrees with. */
+function continued(log: SequencerLog, replay: Replay, indexes: Indexes, head: ChainHead): Restored {
+  const rebuild = replay.finish(head);
+  const { engine, time, sealed } = replay;
+  if (rebuild === undefined) return { engine, indexes, time, sealed, log };
+  const write: FinishLog = async (records) => {
+    await log.rewrite(rebuild.section, [...rebuild.retained, ...records]);
+    return log;
+  };
+  return { engine, indexes, time, sealed, log: { transactions: rebuild.transactions, write } };
 }
 
 /** Returns true if the open batch lags so far behind the L1 queue that no game can start in it. */
 function lagsQueue({ open }: Engine): boolean {
   return open !== undefined && open.header.queueTime + MAX_QUEUE_LAG_SECONDS < open.header.time;
-}
-
-function postedElsewhere(number: bigint, hash: Uint8Array): RelayerError {
-  return new RelayerError(
-    "FOREIGN_BATCH",
-    `Batch ${number} on layer 1 was posted by this account but is missing from the write-ahead log. Either ` +
-      `another process has the key, or the log is an old copy. ` +
-      "Stop any other process, then start once with takeOver: true (rollup.sequencer.takeOver in relayer.yaml, or " +
-      "sequencer.takeOver in site.yaml). The sequencer will continue from the chain and keep the transactions that " +
-      "it has acknowledged.",
-    { alert: true, context: { number, hash: hexlify(hash) } },
-  );
 }

@@ -14,6 +14,11 @@ const FRAME_HEAD = 20;
 const FILE_MAGIC = 0x47_4e_57_4c;
 const FRAME_MAGIC = 0x57_41_4c_46;
 const VERSION = 1;
+/**
+ * Format of a frame and its records in PostgreSQL, where it is stored with each frame. A standby of the previous release
+ * has to read what the leader writes, so write a new format only one release after the one that can first read it.
+ */
+export const FRAME_FORMAT = 1;
 const LENGTH_BYTES = 4;
 
 export function fileHead(salt: number): Uint8Array {

@@ -7,15 +7,8 @@ import { toJson } from "../../../../runtime/json";
 import { requireKnownJson } from "../../../../runtime/version";
 import { syncFolder } from "../../../../sdk/store/syncFolder";
 import { HEAD_BYTES, requireKnownLogFile } from "./logFrame";
+import type { Checkpoint } from "./logPort";
 import { requireKnownStateFile } from "./stateFile";
-
-/** Stored state after `batch`, from which the log can be replayed. */
-export interface Checkpoint {
-  readonly batch: bigint;
-  readonly file: string;
-  /** Log file whose first record follows the checkpoint. */
-  readonly next: string;
-}
 
 /** Lists the valid files in a log directory. The manifest is replaced atomically. */
 export interface Manifest {

@@ -31,10 +31,16 @@ const FILLER: Leaf = { kind: "Balance", account: 0, asset: 0, amount: 0n };
  * with its length, and a checksum.
  */
 export function writeState(path: string, state: StoredState): Promise<void> {
-  return writeFile(path, chunksOf(state), { flag: "wx", flush: true });
+  return writeChunks(path, encodeState(state));
 }
 
-function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array> {
+/** Durably writes the result of `encodeState` to a new file. */
+export function writeChunks(path: string, chunks: Iterable<Uint8Array>): Promise<void> {
+  return writeFile(path, chunks, { flag: "wx", flush: true });
+}
+
+/** Encodes a committed state in chunks of at most 1 MB. The state must not change until the last one has been read. */
+export function* encodeState({ ledger, number, time }: StoredState): Generator<Uint8Array> {
   const { root, nextLeaf, queue, gas } = ledger.state();
   const head = new Uint8Array(HEAD_BYTES);
   const view = new DataView(head.buffer);
@@ -73,31 +79,40 @@ function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array>
  * @param head At least the first four bytes of the file. The rest is read only if they indicate a newer format.
  */
 export async function requireKnownStateFile(path: string, head: Buffer): Promise<void> {
-  const start = head.readUInt32BE(0);
-  if (start >>> 8 !== MAGIC >>> 8 || start <= MAGIC) return;
-  const bytes = await readFile(path);
-  if (crc32(bytes.subarray(0, -4)) !== bytes.readUInt32BE(bytes.length - 4)) return;
-  requireKnownFormat(`The sequencer's checkpoint ${path}`, VERSION + start - MAGIC, VERSION);
+  if (looksNewer(head)) requireKnownState(path, await readFile(path));
+}
+
+const looksNewer = (head: Buffer): boolean =>
+  head.readUInt32BE(0) >>> 8 === MAGIC >>> 8 && head.readUInt32BE(0) > MAGIC;
+
+function requireKnownState(name: string, bytes: Buffer): void {
+  if (!looksNewer(bytes) || crc32(bytes.subarray(0, -4)) !== bytes.readUInt32BE(bytes.length - 4)) return;
+  requireKnownFormat(`The sequencer's checkpoint ${name}`, VERSION + bytes.readUInt32BE(0) - MAGIC, VERSION);
+}
+
+/** Reads a state from a file. It throws the same errors as `decodeState`. */
+export async function readState(path: string, crypto: LedgerCrypto): Promise<StoredState> {
+  return decodeState(path, await readFile(path), crypto);
 }
 
 /**
- * Reads a state. Throws LOG_CORRUPT if the file is damaged or its leaves do not match the root, and DATA_TOO_NEW if it
+ * Decodes a state. Throws LOG_CORRUPT if it is damaged or its leaves do not match the root, and DATA_TOO_NEW if it
  * has a newer format.
+ * @param name Identifies the checkpoint in errors.
  */
-export async function readState(path: string, crypto: LedgerCrypto): Promise<StoredState> {
-  const bytes = await readFile(path);
+export async function decodeState(name: string, bytes: Buffer, crypto: LedgerCrypto): Promise<StoredState> {
   const corrupt = (): RelayerError =>
     new RelayerError(
       "LOG_CORRUPT",
-      "A sequencer checkpoint is damaged. Restore its directory from a backup, or use an empty directory to " +
-        "recover from the chain.",
+      "A sequencer checkpoint is damaged. Restore the log from a backup, or use an empty directory or database " +
+        "to recover from the chain.",
       {
         alert: true,
-        context: { path },
+        context: { checkpoint: name },
       },
     );
   const end = bytes.length - 4;
-  if (end >= 4) await requireKnownStateFile(path, bytes);
+  if (end >= 4) requireKnownState(name, bytes);
   if (end < HEAD_BYTES || bytes.readUInt32BE(0) !== MAGIC) throw corrupt();
   if (crc32(bytes.subarray(0, end)) !== bytes.readUInt32BE(end)) throw corrupt();
   const nextLeaf = bytes.readUInt32BE(4);
@@ -116,6 +131,8 @@ export async function readState(path: string, crypto: LedgerCrypto): Promise<Sto
     if (length === 0) ledger.put(index, undefined);
     if (index % LEAVES_IN_COMMIT !== 0) continue;
     ledger.commit(queue);
+    // Hash the tree as it grows. Hashing all of it at the end would block the thread for longer than a lease lasts.
+    ledger.state();
     await slices.next();
   }
   ledger.commit(queue);

@@ -3,7 +3,9 @@ import { open, readFile, readdir, unlink, type FileHandle } from "node:fs/promis
 import { join } from "node:path";
 import { RelayerError } from "../../../../runtime/errors";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
-import { filesOf, readManifest, writeManifest, type Checkpoint, type Manifest } from "./logManifest";
+import { filesOf, readManifest, writeManifest, type Manifest } from "./logManifest";
+import type { Checkpoint, LogSection, SequencerLog } from "./logPort";
+import { writeChunks } from "./stateFile";
 
 interface Tail {
   readonly name: string;
@@ -19,7 +21,7 @@ interface Tail {
  * writing a checkpoint either completes or has no effect. Only one process may use a log at a time (see
  * `lockDirectory`).
  */
-export class WriteAheadLog {
+export class WriteAheadLog implements SequencerLog {
   private buffer: Uint8Array[] = [];
   private flushing: Promise<void> | undefined;
   private queued: Promise<void> | undefined;
@@ -60,18 +62,17 @@ export class WriteAheadLog {
   /**
    * Creates a log that starts from the state after `batch` and replaces any existing log in the directory. The state is
    * written immediately.
-   * @param writeState Durably writes the checkpoint to the given path.
    * @returns A function that writes the initial records. The new log exists only once that function has resolved.
    */
   static async create(
     directory: string,
     scope: string,
     batch: bigint,
-    writeState: (path: string) => Promise<void>,
+    state: Iterable<Uint8Array>,
   ): Promise<(records: readonly Uint8Array[]) => Promise<WriteAheadLog>> {
     const stem = Date.now();
     const file = `state-${batch}-${stem}.bin`;
-    await writeState(join(directory, file));
+    await writeChunks(join(directory, file), state);
     return async (records) => {
       const tail = await create(directory, `log-${stem}-0.wal`, records);
       const manifest = { scope, files: [tail.name], checkpoints: [{ batch, file, next: tail.name }] };
@@ -90,17 +91,15 @@ export class WriteAheadLog {
     return this.tail.size;
   }
 
-  pathOf(file: string): string {
-    return join(this.directory, file);
+  readCheckpoint({ file }: Checkpoint): Promise<Buffer> {
+    return readFile(join(this.directory, file));
   }
 
   /** Yields all records after a checkpoint, grouped by file, oldest first. Do not append records while reading. */
-  async *read(
-    checkpoint: Checkpoint,
-  ): AsyncGenerator<{ readonly file: string; readonly records: readonly Uint8Array[] }> {
+  async *read(checkpoint: Checkpoint): AsyncGenerator<LogSection> {
     const first = this.manifest.files.indexOf(checkpoint.next);
     for (const file of this.manifest.files.slice(first)) {
-      yield { file, records: (await readLogFile(this.directory, file, file === this.tail.name)).records };
+      yield { name: file, records: (await readLogFile(this.directory, file, file === this.tail.name)).records };
     }
   }
 
@@ -126,10 +125,10 @@ export class WriteAheadLog {
    * Writes a checkpoint and continues the log in a new file. Deletes the checkpoints and log files that precede the
    * latest checkpoint at or before batch `oldest`.
    */
-  async checkpoint(batch: bigint, oldest: bigint, writeState: (path: string) => Promise<void>): Promise<void> {
+  async checkpoint(batch: bigint, oldest: bigint, state: Iterable<Uint8Array>): Promise<void> {
     await this.durable();
     const file = `state-${batch}-${this.nextStem()}.bin`;
-    await writeState(join(this.directory, file));
+    await writeChunks(join(this.directory, file), state);
     const next = await create(this.directory, this.newName());
     const files = [...this.manifest.files, next.name];
     const all = [...this.manifest.checkpoints, { batch, file, next: next.name }];

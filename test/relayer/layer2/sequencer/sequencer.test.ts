@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { orAborted } from "../../../../runtime/async/abort";
 import type { Clock } from "../../../../runtime/ports";
 import { systemClock } from "../../../../runtime/systemClock";
+import { describeOnBothLogs } from "../../../support/layer2/bothLogs";
 import {
   MemoryChain,
   OPTIONS,
@@ -25,7 +26,7 @@ function stoppedClock(): Clock {
   return { ...systemClock, now: () => now, monotonic: () => now };
 }
 
-describe("sequencer", () => {
+describeOnBothLogs("sequencer", () => {
   let chain: MemoryChain;
   let running: Running;
 

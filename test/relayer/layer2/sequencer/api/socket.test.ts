@@ -36,7 +36,7 @@ describe("socket of layer 2", () => {
     /** A sequencer that accepts nothing, and reports what a test sets. */
     const sequencer: Served = {
       intake: { submit: async () => [] } as unknown as Served["intake"],
-      state: undefined,
+      state: {} as Served["state"],
       progress,
       onNotification: (listener) => {
         tell = listener;

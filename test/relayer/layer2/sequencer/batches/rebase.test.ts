@@ -4,6 +4,7 @@ import { encodeTransaction } from "../../../../../protocol/layer2/transactions/t
 import { Batcher } from "../../../../../relayer/layer2/sequencer/batches/batcher";
 import type { SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
 import type { SequencerEvent } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
+import { describeOnBothLogs } from "../../../../support/layer2/bothLogs";
 import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";
 import {
   MemoryChain,
@@ -33,7 +34,7 @@ function funded(): MemoryChain {
   return chain;
 }
 
-describe("sequencer and what layer 1 makes of its batches", () => {
+describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   it("goes on from its log, with receipts, at the same root [SEQ-4]", async () => {
     const [chain, directory] = [funded(), newDirectory()];
     const first = await begin(directory, chain, { send: false });

@@ -16,6 +16,7 @@ function intakeOf(account: () => LeafOf<"Account">, recover: IntakeDeps["recover
   const { rates } = OPTIONS.work;
   const state = { leaf, reservations: new Reservations(leaf, rates) };
   const intake = new Intake({
+    inFlight: { track: (result) => result },
     ...{ crypto, digests, mempool, rates, searches: allows, recoveries: allows },
     signers: new KnownSigners(crypto),
     recovery: { recover },

@@ -4,6 +4,7 @@ import { encodeTransaction, type Transaction } from "../../../../../protocol/lay
 import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
 import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeouts";
 import { rejected, type RejectionCode } from "../../../../../relayer/layer2/sequencer/rejections";
+import { describeOnBothLogs } from "../../../../support/layer2/bothLogs";
 import { OPTIONS, balanceOf, player } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
@@ -96,7 +97,7 @@ describe("the sequencer's own time-outs", () => {
   });
 });
 
-describe("tables at a sequencer", () => {
+describeOnBothLogs("tables at a sequencer", () => {
   let scene: SequencerScene;
 
   afterEach(() => scene.stop());

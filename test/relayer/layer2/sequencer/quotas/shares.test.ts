@@ -4,6 +4,7 @@ import { ZeroAddress, toBeHex } from "ethers";
 import type { Loan } from "../../../../../protocol/layer2/loan";
 import { Quotas, type Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { Shares } from "../../../../../relayer/layer2/sequencer/quotas/shares";
+import { loanFiles } from "../../../../../relayer/layer2/sequencer/storage/loanFiles";
 import type { HttpError } from "../../../../../runtime/http/httpError";
 import { newDirectory } from "../../../../support/layer2/sequencer";
 import { DEFAULTS } from "../../../../support/layer2/sequencerScene";
@@ -21,8 +22,8 @@ describe("shares of stakers", () => {
 
   async function load(): Promise<void> {
     const stakes = { shareOf, readShare: async (owner: string) => shareOf(owner), developerOf: () => DEVELOPER };
-    shares = new Shares(directory, stakes, { now: () => 1_000 * seconds });
-    await shares.load();
+    shares = new Shares(stakes, { now: () => 1_000 * seconds });
+    await shares.load(loanFiles(directory));
   }
 
   beforeEach(() => {

@@ -1,10 +1,13 @@
 import { expect } from "chai";
-import { readdirSync, writeFileSync } from "node:fs";
+import { hexlify } from "ethers";
+import { cpSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { StateSource } from "../../../../../relayer/layer2/sequencer/sequencerPorts";
 import { readState, writeState } from "../../../../../relayer/layer2/sequencer/storage/stateFile";
 import { sequencerData } from "../../../../../relayer/layer2/sequencer/storage/logBackup";
 import { backUp, restoreElsewhere } from "../../../../support/backups";
+import { describeOnBothLogs } from "../../../../support/layer2/bothLogs";
+import { codeOf } from "../../../../support/expectError";
 import {
   MemoryChain,
   OPTIONS,
@@ -12,7 +15,7 @@ import {
   crypto,
   fund,
   newDirectory,
-  passedBy,
+  historyOf,
   player,
   signed,
   start,
@@ -27,15 +30,22 @@ const SOURCE = "127.0.0.1";
 const transfer = (from: number, amount: bigint) =>
   ({ kind: "Transfer", from: balanceOf(from), to: balanceOf(2), amount }) as const;
 
+/** Submits a transfer, and waits until it is on layer 1. */
+async function post({ sequencer }: Running, from: number, amount: bigint, nonce: bigint): Promise<void> {
+  const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(from, amount), from, nonce)]);
+  if (result === undefined || !("receipt" in result)) throw new Error("rejected");
+  await until(() => sequencer.progress.posted >= result.receipt.place.batch);
+}
+
 /** The state of a sequencer all of whose batches are on the chain, as a node has it. */
 async function stateOf({ sequencer }: Running, chain: MemoryChain): Promise<StateSource> {
   const path = join(newDirectory(), "state.bin");
-  const { number, time, poster } = chain.latest.batch;
+  const { number, time } = chain.latest.batch;
   const ledger = sequencer.state?.engine.ledger;
   if (ledger === undefined) throw new Error("no state");
   await writeState(path, { ledger, number, time });
-  const passed = passedBy(chain);
-  return { latest: async () => ({ ...(await readState(path, crypto)), poster, passed }) };
+  const history = historyOf(chain);
+  return { latest: async () => ({ ...(await readState(path, crypto)), ...history }) };
 }
 
 /**
@@ -62,14 +72,14 @@ async function overtaken(poster?: Uint8Array) {
   await writeState(path, { ledger: other.sequencer.state!.engine.ledger, number, time });
   await other.stop();
   chain.take(elsewhere.latest.sealed!, poster ?? chain.poster);
-  const posted = { poster: chain.latest.batch.poster, passed: passedBy(chain) };
+  const posted = historyOf(chain);
   source = { latest: async () => ({ ...(await readState(path, crypto)), ...posted }) };
   chain.unsettled = 0;
   return { chain, directory, states, one, hash: kept.receipt.hash };
 }
 
-describe("a sequencer whose place another batch has taken", () => {
-  it("follows it by itself if another account has posted it, and keeps what it acknowledged [SEQ-4]", async () => {
+describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
+  it("follows another account's batch by itself, and keeps what it acknowledged [SEQ-4]", async () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;
     await Promise.race([
@@ -83,16 +93,14 @@ describe("a sequencer whose place another batch has taken", () => {
     await one.stop();
   });
 
-  it("stops if its own account has posted it, and does not start again [SEQ-3]", async () => {
+  it("stops if its own account has posted the batch, and does not start again [SEQ-3]", async () => {
     const { chain, directory, states, one } = await overtaken();
     expect(await one.ended.catch((error: unknown) => error)).to.have.property("code", "FOREIGN_BATCH");
     const again = await start(chain, directory, { states }).catch((error: unknown) => error);
     expect(again).to.have.property("code", "FOREIGN_BATCH");
   });
-});
 
-describe("a sequencer that takes over", () => {
-  it("goes on from what another one has posted, and keeps what it acknowledged itself", async () => {
+  it("takes over from what another one has posted, and keeps what it acknowledged itself", async () => {
     const { chain, directory, states, one, hash } = await overtaken();
     await one.ended.catch(() => undefined);
     const { number } = chain.latest.batch;
@@ -116,9 +124,8 @@ describe("a sequencer that takes over", () => {
     const states = await stateOf(one, chain);
     await one.stop();
 
-    const other = await begin(newDirectory(), chain, { states });
-    await other.sequencer.intake.submit(SOURCE, [signed(transfer(1, 5n), 1, 0n)]);
-    await until(() => other.sequencer.progress.posted > place.batch);
+    const other = await begin(newDirectory(), chain, { states, takeOver: true });
+    await post(other, 1, 5n, 0n);
     const later = await stateOf(other, chain);
     await other.stop();
 
@@ -128,6 +135,37 @@ describe("a sequencer that takes over", () => {
     expect(again.sequencer.receipts.get(hash)).to.deep.equal(kept.receipt);
     expect(again.events.find(({ kind }) => kind === "rebased")).to.include({ again: 0, dropped: 0 });
     await again.stop();
+  });
+
+  it("acknowledges nothing with an empty log once its key has posted, unless a takeover is confirmed [SEQ-3]", async () => {
+    const [chain, directory] = [new MemoryChain(), newDirectory()];
+    fund(chain, 3);
+    const first = await begin(newDirectory(), chain);
+    await post(first, 0, 3n, 0n);
+    const states = await stateOf(first, chain);
+    // The refusal leaves no log behind that would make the next start look like a restart.
+    for (let starts = 0; starts < 2; starts++) {
+      expect(await codeOf(start(chain, directory, { states }))).to.equal("TAKEOVER_REQUIRED");
+    }
+    // The second sequencer posts a batch at once, which stops the first one although no player has used the second.
+    const second = await start(chain, directory, { states, takeOver: true });
+    await until(() => second.sequencer.progress.posted > first.sequencer.progress.sealed);
+    const later = await stateOf(second, chain);
+    chain.unsettled = 0;
+    await until(() => first.events.some((event) => event.kind === "failed" && event.part === "sequencer"));
+    await Promise.all([first.stop(), second.stop()]);
+    await (await start(chain, directory, { states: later })).stop();
+  });
+
+  it("needs no confirmation for an empty log if only other accounts have posted", async () => {
+    const chain = new MemoryChain();
+    fund(chain, 3);
+    const first = await begin(newDirectory(), chain);
+    await post(first, 0, 3n, 0n);
+    const state = await (await stateOf(first, chain)).latest(new AbortController().signal);
+    await first.stop();
+    const posters = new Set([hexlify(player(98).address)]);
+    await (await start(chain, newDirectory(), { states: { latest: async () => ({ ...state, posters }) } })).stop();
   });
 
   it("writes a checkpoint even if its log holds only deposits", async () => {
@@ -154,74 +192,66 @@ describe("a sequencer that takes over", () => {
     expect(second.sequencer.state?.engine.ledger.state().root).to.deep.equal(root);
     expect(balance(second, 2)).to.equal(1_000_010n);
     await second.stop();
-    const states = readdirSync(directory).filter((name) => name.startsWith("state-"));
-    expect(states.length).to.be.greaterThan(1);
+    const replayed = second.events.find((event) => event.kind === "recovered");
+    expect(replayed?.transactions).to.be.below(4);
   });
 });
 
-describe("a sequencer that is restored from an old backup", () => {
-  async function post({ sequencer }: Running, amount: bigint, nonce: bigint): Promise<void> {
-    const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(0, amount), 0, nonce)]);
-    if (result === undefined || !("receipt" in result)) throw new Error("rejected");
-    await until(() => sequencer.progress.posted >= result.receipt.place.batch);
-  }
+describe("a sequencer whose directory is a copy", () => {
+  const COPIES: Record<string, (original: string) => Promise<string>> = {
+    "restored from a backup": async (original) => {
+      const config = join(original, "relayer.yaml");
+      writeFileSync(config, "{}");
+      const backup = await backUp({ program: "relayer", config, items: sequencerData(original), notes: [] });
+      return dirname(await restoreElsewhere(backup));
+    },
+    "copied file by file": async (original) => {
+      const copy = newDirectory();
+      cpSync(original, copy, {
+        recursive: true,
+        preserveTimestamps: true,
+        filter: (path) => !path.includes("lock.sqlite"),
+      });
+      return copy;
+    },
+  };
 
-  /**
-   * Posts a transfer of 3, makes a backup, posts a transfer of 5, and restores the backup in another directory.
-   * @param seconds Time that passes on the chain before the restore.
-   */
-  async function restored(seconds = 120n) {
-    const [chain, original] = [new MemoryChain(), newDirectory()];
+  async function original() {
+    const [chain, directory] = [new MemoryChain(), newDirectory()];
     fund(chain, 3);
-    const lost = await begin(original, chain);
-    await post(lost, 3n, 0n);
-    const config = join(original, "relayer.yaml");
-    writeFileSync(config, "{}");
-    const backup = await backUp({ program: "relayer", config, items: sequencerData(original), notes: [] });
-    await post(lost, 5n, 1n);
-    const states = await stateOf(lost, chain);
-    await lost.stop();
-    chain.unsettled = 0;
-    chain.ahead += seconds;
-    return { chain, states, directory: dirname(await restoreElsewhere(backup)) };
+    const running = await begin(directory, chain);
+    await post(running, 0, 3n, 0n);
+    return { chain, directory, running };
   }
 
-  it("continues by itself from the batches that it posted after the backup, and repeats no transfer", async () => {
-    const { chain, states, directory } = await restored();
-    const again = await begin(directory, chain, { states });
-    expect(balance(again, 2)).to.equal(1_000_008n);
-    await post(again, 1n, 2n);
-    expect(balance(again, 2)).to.equal(1_000_009n);
-    await again.stop();
-  });
+  for (const [how, copyOf] of Object.entries(COPIES)) {
+    it(`acknowledges nothing if it was ${how}, although layer 1 agrees with its log [SEQ-3]`, async () => {
+      const { chain, directory, running } = await original();
+      const copy = await copyOf(directory);
+      for (let starts = 0; starts < 2; starts++) expect(await codeOf(start(chain, copy))).to.equal("TAKEOVER_REQUIRED");
+      await running.stop();
+    });
 
-  it("does not take over from a sequencer that is still posting [SEQ-3]", async () => {
-    const { chain, states, directory } = await restored(0n);
-    // The first look finds a batch from just before the restore, and the second one a batch from after it.
-    let looks = 0n;
-    const busy: StateSource = {
-      async latest(signal) {
-        const state = await states.latest(signal);
-        return { ...state, time: state.time + 3_600n * looks++ };
-      },
-    };
-    const outcome = await start(chain, directory, { states: busy }).then(
-      (running) => running.stop(),
-      (error: unknown) => error,
-    );
-    expect(outcome).to.have.property("code", "FOREIGN_BATCH");
-  });
+    it(`continues after one confirmation if it was ${how}, and repeats no transfer`, async () => {
+      const { chain, directory, running } = await original();
+      const copy = await copyOf(directory);
+      await post(running, 0, 5n, 1n);
+      const states = await stateOf(running, chain);
+      await running.stop();
+      chain.unsettled = 0;
+      await (await begin(copy, chain, { states, takeOver: true })).stop();
+      const again = await begin(copy, chain);
+      await post(again, 0, 1n, 2n);
+      expect(balance(again, 2)).to.equal(1_000_009n);
+      await again.stop();
+    });
+  }
 
-  it("still stops for a batch that its account opened after the restored log was first used [SEQ-3]", async () => {
-    const { chain, states, directory } = await restored();
-    await (await begin(directory, chain, { states })).stop();
-    const twin = await begin(newDirectory(), chain, { states });
-    await post(twin, 1n, 2n);
-    const state = await (await stateOf(twin, chain)).latest(new AbortController().signal);
-    await twin.stop();
-    chain.unsettled = 0;
-    const later: StateSource = { latest: async () => ({ ...state, time: state.time + 3_600n }) };
-    const outcome = await start(chain, directory, { states: later }).catch((error: unknown) => error);
-    expect(outcome).to.have.property("code", "FOREIGN_BATCH");
+  it("needs no confirmation if the directory was only renamed", async () => {
+    const { chain, directory, running } = await original();
+    await running.stop();
+    const renamed = join(newDirectory(), "renamed");
+    renameSync(directory, renamed);
+    await (await start(chain, renamed)).stop();
   });
 });

@@ -4,15 +4,15 @@ import { crc32 } from "node:zlib";
 import { expect } from "chai";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { sequencerData } from "../../../../../relayer/layer2/sequencer/storage/logBackup";
-import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logManifest";
-import { readState, writeState } from "../../../../../relayer/layer2/sequencer/storage/stateFile";
+import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logPort";
+import { decodeState, encodeState } from "../../../../../relayer/layer2/sequencer/storage/stateFile";
 import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { backUp, filesIn, restoreElsewhere } from "../../../../support/backups";
 import { codeOf } from "../../../../support/expectError";
 import { crypto, newDirectory } from "../../../../support/layer2/sequencer";
 
 const SCOPE = "1:0x";
-const state = (path: string) => writeState(path, { ledger: new Ledger(crypto), number: 0n, time: 0n });
+const state = [...encodeState({ ledger: new Ledger(crypto), number: 0n, time: 0n })];
 const newLog = async (directory: string) => (await WriteAheadLog.create(directory, SCOPE, 0n, state))([]);
 
 function backUpLog(directory: string): Promise<string> {
@@ -41,7 +41,7 @@ describe("A sequencer's directory", () => {
     for (const [atLeast, file] of backups) {
       const restored = (await WriteAheadLog.open(dirname(await restoreElsewhere(file)), SCOPE)) as WriteAheadLog;
       const checkpoint = restored.checkpoints[0] as Checkpoint;
-      await readState(restored.pathOf(checkpoint.file), crypto);
+      await decodeState(checkpoint.file, await restored.readCheckpoint(checkpoint), crypto);
       let next = Number(checkpoint.batch);
       for await (const { records } of restored.read(checkpoint))
         for (const record of records) expect(record[0]).to.equal(next++);
@@ -86,7 +86,7 @@ describe("A sequencer's directory", () => {
     it(`is rejected as corrupt if its ${prefix} file only looks newer`, async () => {
       const reading = WriteAheadLog.open(await changed(false), SCOPE).then(async (log) => {
         await log!.close();
-        await readState(log!.pathOf(log!.checkpoints[0]!.file), crypto);
+        await decodeState("first", await log!.readCheckpoint(log!.checkpoints[0]!), crypto);
       });
       expect(await codeOf(reading)).to.equal("LOG_CORRUPT");
     });

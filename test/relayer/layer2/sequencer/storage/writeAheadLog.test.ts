@@ -3,17 +3,17 @@ import { cpSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "
 import { join } from "node:path";
 import { RelayerError } from "../../../../../runtime/errors";
 import { lockDirectory } from "../../../../../relayer/layer2/sequencer/storage/directoryLock";
-import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logManifest";
+import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logPort";
 import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { newDirectory } from "../../../../support/layer2/sequencer";
 import { codeOf } from "../../../../support/expectError";
 
 const SCOPE = "1:0x";
-const writeState = async (path: string): Promise<void> => writeFileSync(path, "state");
+const STATE = [Buffer.from("state")];
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text));
 
 async function logWith(directory: string, ...groups: readonly (readonly string[])[]): Promise<WriteAheadLog> {
-  const log = await (await WriteAheadLog.create(directory, SCOPE, 0n, writeState))([]);
+  const log = await (await WriteAheadLog.create(directory, SCOPE, 0n, STATE))([]);
   for (const group of groups) {
     for (const record of group) log.append(bytes(record));
     await log.durable();
@@ -61,7 +61,7 @@ describe("write-ahead log", () => {
   it("has everything in order after it was closed, over several files", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"], ["c"]);
-    await log.checkpoint(5n, 0n, writeState);
+    await log.checkpoint(5n, 0n, STATE);
     log.append(bytes("d"));
     await log.close();
     expect(await kept(directory)).to.deep.equal(["a", "b", "c", "d"]);
@@ -111,7 +111,7 @@ describe("write-ahead log", () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"]);
     const first = (log.checkpoints[0] as Checkpoint).next;
-    await log.checkpoint(5n, 0n, writeState);
+    await log.checkpoint(5n, 0n, STATE);
     log.append(bytes("c"));
     await log.rewrite(first, [bytes("a"), bytes("x")]);
     log.append(bytes("y"));
@@ -122,9 +122,9 @@ describe("write-ahead log", () => {
   it("begins from checkpoints, and forgets what lies before the oldest that is needed", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a"]);
-    await log.checkpoint(5n, 0n, writeState);
+    await log.checkpoint(5n, 0n, STATE);
     log.append(bytes("b"));
-    await log.checkpoint(9n, 5n, writeState);
+    await log.checkpoint(9n, 5n, STATE);
     log.append(bytes("c"));
     await log.close();
     const again = await reopened(directory);
@@ -137,7 +137,7 @@ describe("write-ahead log", () => {
   it("removes what a crash left before the manifest named it, and nothing else", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a"]);
-    await log.checkpoint(5n, 0n, writeState);
+    await log.checkpoint(5n, 0n, STATE);
     await log.close();
     const named = readdirSync(directory);
     for (const name of ["state-9-1.bin", "log-1-2.wal", "notes.txt"]) writeFileSync(join(directory, name), "left");

@@ -1,0 +1,150 @@
+import { randomUUID } from "node:crypto";
+import type { QueryResultRow } from "pg";
+import { linkAbort, within } from "../../../../../runtime/async/abort";
+import type { Clock } from "../../../../../runtime/ports";
+import { SessionEnded, type LogListener } from "../logPort";
+import type { LogDatabase } from "./logDatabase";
+import { LEASE, LEASE_MS } from "./statements";
+
+/** Interval at which a leader renews its lease, and a standby announces itself. */
+const RENEW_MS = 1_000;
+/** Interval at which a leader checks whether its lease has lapsed, in order to tell its clients. */
+const CHECK_MS = 100;
+/** Time for releasing the lease. If that fails, the lease expires by itself. */
+const RELEASE_MS = 1_000;
+
+export interface LeaseDeps {
+  readonly database: LogDatabase;
+  readonly scope: string;
+  readonly clock: Clock;
+  readonly listener: LogListener;
+}
+
+/**
+ * One session's claim on the lease of a log, through which the session runs all its statements.
+ *
+ * The safety of writes depends only on the term. Clocks decide when a standby may take over, and until when the leader
+ * may serve reads.
+ */
+export class Lease {
+  term: number | undefined;
+  private readonly holder = randomUUID();
+  private readonly ending = new AbortController();
+  private readonly unlink: () => void;
+  /** When the last successful renewal was sent, by both clocks. The monotonic one stops in a suspended machine. */
+  private renewed = { monotonic: -Infinity, now: -Infinity };
+  private hasLapsed = false;
+  private announcedAt = -Infinity;
+
+  /** @param stopping Aborts when the process stops. A leader can then finish its writes until its lease lapses. */
+  constructor(
+    private readonly deps: LeaseDeps,
+    private readonly stopping: AbortSignal,
+  ) {
+    const { controller, unlink } = linkAbort(stopping);
+    this.unlink = unlink;
+    controller.signal.addEventListener("abort", () => this.check());
+    this.check();
+  }
+
+  get ended(): AbortSignal {
+    return this.ending.signal;
+  }
+
+  get isCurrent(): boolean {
+    const { renewed, deps } = this;
+    const elapsed = Math.max(deps.clock.monotonic() - renewed.monotonic, deps.clock.now() - renewed.now);
+    return !this.ended.aborted && elapsed < LEASE_MS;
+  }
+
+  /** Runs a statement until it succeeds or the session ends. `values` start at $2. */
+  query<Row extends QueryResultRow>(text: string, ...values: readonly unknown[]): Promise<readonly Row[]> {
+    const { database, scope, listener } = this.deps;
+    return database.query<Row>(text, [scope, ...values], listener.failed, this.ended);
+  }
+
+  /**
+   * Runs a statement of `WRITE`. `values` start at $4.
+   * @throws `SessionEnded` if the lease is lost or the frame has no predecessor. The write may still have taken effect
+   *   in an earlier attempt.
+   */
+  async write(text: string, ...values: readonly unknown[]): Promise<void> {
+    const [row] = await this.query<{ isLeader: boolean; isWritten?: boolean }>(text, this.holder, this.term, ...values);
+    if (row?.isLeader !== true) throw this.end("deposed");
+    if (row.isWritten === false) throw this.end("frames_lost");
+  }
+
+  /** See `LogSession.acquire`. */
+  async acquire(): Promise<boolean> {
+    if (this.term !== undefined) return true;
+    const { clock } = this.deps;
+    if (clock.monotonic() - this.announcedAt >= RENEW_MS) {
+      this.announcedAt = clock.monotonic();
+      await this.query(LEASE.add);
+      await this.query(LEASE.announce, this.holder);
+    }
+    if (!(await this.extend(LEASE.take))) return false;
+    // Both loops end by rejecting when the session ends.
+    Promise.all([this.keepRenewing(), this.keepChecking()]).catch(() => undefined);
+    return true;
+  }
+
+  async hasStandby(): Promise<boolean> {
+    return (await this.query(LEASE.standby, this.holder)).length > 0;
+  }
+
+  /** Ends the session, and returns the reason for which it first ended. */
+  end(reason: SessionEnded["reason"]): unknown {
+    this.ending.abort(new SessionEnded(reason));
+    this.unlink();
+    return this.ended.reason;
+  }
+
+  /** Ends the session, and lets a standby take over at once. */
+  async release(): Promise<void> {
+    const { database, scope, listener } = this.deps;
+    this.end("closed");
+    if (this.announcedAt === -Infinity) return;
+    await within(RELEASE_MS, new AbortController().signal, (signal) =>
+      database.query(LEASE.release, [scope, this.holder], listener.failed, signal),
+    ).catch(() => undefined);
+  }
+
+  /** Takes or renews the lease. Returns false if another process holds it. */
+  private async extend(text: string, ...values: readonly unknown[]): Promise<boolean> {
+    const { clock } = this.deps;
+    const sent = { monotonic: clock.monotonic(), now: clock.now() };
+    const [row] = await this.query<{ term: number }>(text, this.holder, ...values);
+    if (row === undefined) return false;
+    // A lapse that ends here may have begun after the last check.
+    this.check();
+    [this.term, this.renewed] = [row.term, sent];
+    this.check();
+    return true;
+  }
+
+  private async keepRenewing(): Promise<void> {
+    const { clock } = this.deps;
+    for (;;) {
+      await clock.sleep(Math.max(0, this.renewed.monotonic + RENEW_MS - clock.monotonic()), this.ended);
+      if (this.stopping.aborted) return;
+      if (!(await this.extend(LEASE.renew, this.term))) throw this.end("deposed");
+    }
+  }
+
+  private async keepChecking(): Promise<void> {
+    for (;;) {
+      await this.deps.clock.sleep(CHECK_MS, this.ended);
+      this.check();
+    }
+  }
+
+  /** Reports a change of `isCurrent`, and ends the session of a stopping process that has no lease. */
+  private check(): void {
+    const { isCurrent } = this;
+    if (this.stopping.aborted && !isCurrent) this.end("closed");
+    if (this.term === undefined || this.ended.aborted || this.hasLapsed !== isCurrent) return;
+    this.hasLapsed = !isCurrent;
+    this.deps.listener.leaseChanged(isCurrent);
+  }
+}

@@ -1,0 +1,119 @@
+import { Pool, type PoolClient, type QueryResultRow } from "pg";
+import { TimedOut, orAborted, within } from "../../../../../runtime/async/abort";
+import { insist, type RetryOptions } from "../../../../../runtime/async/loop";
+import { RelayerError, describeError } from "../../../../../runtime/errors";
+import { systemClock } from "../../../../../runtime/systemClock";
+
+/** One connection each for frames, the lease, checkpoints and loans, so that none of them waits for another. */
+const CONNECTIONS = 4;
+/** Time for a connection or a response. For responses, it doubles with each repetition, to allow for large rows. */
+const [TIMEOUT_MS, MAX_TIMEOUT_MS] = [3_000, 60_000];
+const [BACKOFF_MS, MAX_BACKOFF_MS] = [50, 500];
+
+/**
+ * The connections to the database that holds the log. It uses `pg` directly, because Kysely does not pass on the
+ * server's warnings.
+ */
+export class LogDatabase {
+  private pool: Pool;
+
+  constructor(private readonly url: string) {
+    this.pool = this.newPool();
+  }
+
+  /**
+   * Repeats a statement until the server confirms it, and returns its rows. Rejects only when `signal` aborts.
+   *
+   * If a write's outcome is unknown, repeating it is the only safe way to settle it. A read could find a row that has
+   * not reached the synchronous replica.
+   */
+  query<Row extends QueryResultRow>(
+    text: string,
+    values: readonly unknown[],
+    onError: RetryOptions["onError"],
+    signal: AbortSignal,
+  ): Promise<readonly Row[]> {
+    let timeoutMs = TIMEOUT_MS;
+    const attempt = async (): Promise<readonly Row[]> => {
+      try {
+        return await this.once<Row>(text, values, timeoutMs, signal);
+      } catch (cause) {
+        signal.throwIfAborted();
+        if (cause instanceof TimedOut) timeoutMs = Math.min(2 * timeoutMs, MAX_TIMEOUT_MS);
+        const message = `The database of the sequencer's log has not confirmed a statement: ${describeError(cause)}`;
+        throw new RelayerError("STORE_UNAVAILABLE", message, { retriable: true, cause });
+      }
+    };
+    const retries = { clock: systemClock, backoffMs: BACKOFF_MS, maxBackoffMs: MAX_BACKOFF_MS, onError };
+    return insist(attempt, retries, signal);
+  }
+
+  /** Closes the connections in the background, because a server that is cut off never confirms that. */
+  close(): void {
+    this.pool.end().catch(() => undefined);
+  }
+
+  private async once<Row extends QueryResultRow>(
+    text: string,
+    values: readonly unknown[],
+    timeoutMs: number,
+    signal: AbortSignal,
+  ): Promise<readonly Row[]> {
+    const { pool } = this;
+    const client = await connect(pool, signal);
+    let [warning, isBroken]: [string | undefined, boolean] = [undefined, true];
+    // If the wait for the synchronous replica is canceled, PostgreSQL reports a success with a warning. The SQLSTATE is
+    // checked, because the severity is translated. Class 00 is for notices that are not warnings.
+    const onNotice = ({
+      code,
+      message,
+    }: {
+      readonly code?: string | undefined;
+      readonly message?: string | undefined;
+    }) => {
+      if (code?.startsWith("00") !== true) warning = message ?? code;
+    };
+    client.on("notice", onNotice);
+    try {
+      const { rows } = await within(timeoutMs, signal, (until) =>
+        orAborted(client.query<Row>(text, [...values]), until),
+      );
+      isBroken = false;
+      if (warning !== undefined) throw new Error(warning);
+      return rows;
+    } catch (error) {
+      // The other connections probably lead to the same dead server, and each would cost another timeout.
+      if (error instanceof TimedOut && pool === this.pool && !pool.ending) {
+        this.close();
+        this.pool = this.newPool();
+      }
+      throw error;
+    } finally {
+      client.off("notice", onNotice).release(isBroken);
+    }
+  }
+
+  private newPool(): Pool {
+    const pool = new Pool({
+      connectionString: this.url,
+      max: CONNECTIONS,
+      connectionTimeoutMillis: TIMEOUT_MS,
+      keepAlive: true,
+      application_name: "sequencer log",
+    });
+    // A broken connection is discarded, and the statement that it was running reports the error.
+    pool.on("error", () => undefined).on("connect", (client) => client.on("error", () => undefined));
+    return pool;
+  }
+}
+
+async function connect(pool: Pool, signal: AbortSignal): Promise<PoolClient> {
+  signal.throwIfAborted();
+  const connecting = pool.connect();
+  try {
+    return await orAborted(connecting, signal);
+  } catch (error) {
+    connecting.then((client) => client.release()).catch(() => undefined);
+    throw error;
+  }
+}

@@ -1,0 +1,95 @@
+import type { Clock } from "../../../../../runtime/ports";
+import { migrate } from "../../../../../runtime/sql/migrate";
+import { openPostgres } from "../../../../../runtime/sql/postgres";
+import type { Lent } from "../../quotas/shares";
+import type { FinishLog, LogListener, LogSession, LogStore, SequencerLog } from "../logPort";
+import { Lease } from "./lease";
+import { LogDatabase } from "./logDatabase";
+import { LOG_SCHEMA } from "./logSchema";
+import { PostgresLog } from "./postgresLog";
+import { READ, WRITE } from "./statements";
+
+/** Keeps the log in a PostgreSQL database, which a leader and any number of standbys share. */
+export class PostgresLogStore implements LogStore {
+  readonly isShared = true;
+  private database: LogDatabase | undefined;
+  private previous: PostgresSession | undefined;
+
+  /** @param clock The clock by which a leader's lease lapses. */
+  constructor(
+    private readonly url: string,
+    private readonly scope: string,
+    private readonly clock: Clock,
+  ) {}
+
+  async begin(listener: LogListener, signal: AbortSignal): Promise<PostgresSession> {
+    const { scope, clock } = this;
+    const database = (this.database ??= await this.connect());
+    const lease = new Lease({ database, scope, clock, listener }, signal);
+    // Whatever ended the previous session, it may have been a failover to a replica that lacks the latest commits.
+    const last = this.previous?.log.last;
+    if (last !== undefined && (await lease.query(READ.lost, last.position, last.term)).length > 0) {
+      listener.framesLost(last);
+    }
+    return (this.previous = new PostgresSession(lease));
+  }
+
+  async close(): Promise<void> {
+    this.database?.close();
+    this.database = undefined;
+  }
+
+  private async connect(): Promise<LogDatabase> {
+    const engine = openPostgres(this.url, () => undefined);
+    await migrate(engine, LOG_SCHEMA).finally(() => engine.close());
+    return new LogDatabase(this.url);
+  }
+}
+
+class PostgresSession implements LogSession {
+  readonly isCopy = false;
+  readonly log: PostgresLog;
+  readonly loans: LogSession["loans"] = {
+    all: async () => (await this.lease.query<{ loan: Lent }>(READ.loans)).map(({ loan }) => loan),
+    put: (loan) => this.lease.write(WRITE.putLoan, loan.name, JSON.stringify(loan)),
+    remove: ({ name }) => this.lease.write(WRITE.removeLoan, name),
+  };
+
+  constructor(private readonly lease: Lease) {
+    this.log = new PostgresLog(lease);
+  }
+
+  get term(): number | undefined {
+    return this.lease.term;
+  }
+
+  get isCurrent(): boolean {
+    return this.lease.isCurrent;
+  }
+
+  get ended(): AbortSignal {
+    return this.lease.ended;
+  }
+
+  open(): Promise<SequencerLog | undefined> {
+    return this.log.open();
+  }
+
+  create(batch: bigint, state: Iterable<Uint8Array>): Promise<FinishLog> {
+    return this.log.create(batch, state);
+  }
+
+  acquire(): Promise<boolean> {
+    return this.lease.acquire();
+  }
+
+  hasStandby(): Promise<boolean> {
+    return this.lease.hasStandby();
+  }
+
+  async adopt(): Promise<void> {}
+
+  close(): Promise<void> {
+    return this.lease.release();
+  }
+}
