@@ -12,6 +12,12 @@ describe("A site's checks of its timeouts", () => {
     expect(findings[2]?.detail).to.contain(UNREACHABLE.probeError);
   });
 
+  it("pass on a standby, whose probe is answered by the leader", async () => {
+    const status = { origin, outage: "standby", probeError: "the response is not from this sequencer" } as const;
+    const findings = await Promise.all([timeoutsFinding(status), probeFinding(origin, status)]);
+    expect(findings.map(({ ok }) => ok)).to.deep.equal([true, true]);
+  });
+
   it("fail in doctor without an origin or with a failing probe, but not before the site runs", async () => {
     const findings = await Promise.all([
       probeFinding(origin, undefined),
