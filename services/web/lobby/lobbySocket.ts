@@ -64,7 +64,7 @@ type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
  */
 export function addLobby(
   app: FastifyInstance,
-  config: Upstreams & Pick<WebConfig, "proxies"> & Partial<Pick<WebConfig, "network">>,
+  config: Upstreams & Pick<WebConfig, "proxies" | "sockets"> & Partial<Pick<WebConfig, "network">>,
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
@@ -98,7 +98,7 @@ export function addLobby(
   };
   const sockets = new SocketServer(
     app.server,
-    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies },
+    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies, maxConnections: config.sockets },
     { opened, received, closed },
   );
   const timer = setInterval(() => {
