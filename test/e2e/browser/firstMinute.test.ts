@@ -78,7 +78,9 @@ describe("A visitor's first minute", () => {
     await tap(thief);
     // The bot has lost a thief only after both players have moved.
     await boardOf(page).getByRole("button", { name: "4, sent" }).waitFor();
-    await boardOf(page).getByRole("img", { name: /thieves left: (\d, ){5}\d$/ }).waitFor();
+    await boardOf(page)
+      .getByRole("img", { name: /thieves left: (\d, ){5}\d$/ })
+      .waitFor();
     expect(await page.evaluate("document.documentElement.scrollHeight")).to.equal(DEVICES.phone.viewport.height);
     expect([await page.locator("dialog, [data-account]").count(), await passkeys()]).to.deep.equal([0, []]);
   });

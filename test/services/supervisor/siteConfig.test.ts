@@ -48,7 +48,8 @@ describe("A site's file", () => {
         "indexer 8003",
         "files 8005",
         "nostr 8006",
-        "identity 8008", "bots 8010",
+        "identity 8008",
+        "bots 8010",
         "web 8000",
       ],
     ]);

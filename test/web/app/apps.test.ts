@@ -75,7 +75,9 @@ describe("The web app's optional applications", () => {
     for (const folder of folders) {
       const [app] = Object.values<WebApp>(load(join(SOURCES, folder, "webApp.ts")));
       if (app?.pages === undefined) continue;
-      const listed: readonly DirectoryEntry[] = app.directory ? load(join(SOURCES, folder, "directory.ts")).DIRECTORY : [];
+      const listed: readonly DirectoryEntry[] = app.directory
+        ? load(join(SOURCES, folder, "directory.ts")).DIRECTORY
+        : [];
       expect(listed, folder).to.have.length.above(0);
       expect(pathsOf(app)).to.include.members(listed.map(({ href }) => href));
     }
