@@ -144,7 +144,16 @@ export type SiteGames = Readonly<Record<GameName, number>>;
  */
 export interface SiteConfig extends Pick<
   SiteFile,
-  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "wagers" | "links" | "logLevel"
+  | "name"
+  | "origin"
+  | "filesOrigin"
+  | "games"
+  | "shopkeeper"
+  | "tournaments"
+  | "tokens"
+  | "wagers"
+  | "links"
+  | "logLevel"
 > {
   readonly path: string;
   readonly directory: string;
@@ -278,16 +287,26 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     ...layout.machines.map(({ address }) => address),
     ...(layout.localHost === LOOPBACK ? [] : [LOOPBACK]),
   ];
+  const log = env.SEQUENCER_DATABASE_URL || (typeof sequencer === "string" ? undefined : sequencer.postgres);
   const file: SiteFile = {
     ...{ ...given, postgres: env.DATABASE_URL || given.postgres, keeper: layout.machine?.keeper ?? given.keeper },
     web: { ...web, host: layout.machine?.address ?? web.host, proxies: [...web.proxies, ...proxies] },
     sequencer:
-      typeof sequencer === "string" ? sequencer : { ...sequencer, proxies: [...sequencer.proxies, ...proxies] },
+      typeof sequencer === "string"
+        ? sequencer
+        : { ...sequencer, postgres: log, proxies: [...sequencer.proxies, ...proxies] },
     sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
     indexer: { ...indexer, follow: indexer.follow && layout.follows },
   };
+  if (layout.roles.every((role) => role === "proxy"))
+    throw configError(["machines: this machine has only the role proxy, so it runs only `site proxy`."]);
   if (layout.webServers.length > 1 && file.postgres === undefined)
     throw configError(["postgres: several web machines need a shared database. Set this, or set DATABASE_URL."]);
+  if (layout.sequencers.length > 1 && layout.sequencer !== undefined && log === undefined)
+    throw configError([
+      "sequencer.postgres: sequencers on several machines need a shared log, or they would accept conflicting " +
+        "transactions. Set this, or set SEQUENCER_DATABASE_URL.",
+    ]);
   return { file, layout };
 }
 
@@ -408,7 +427,9 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
     const sequencer =
-      "batch" in given ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") } : undefined;
+      "batch" in given
+        ? { ...given, origin: file.origin, wagers: file.wagers.enabled, directory: join(directory, name, "log") }
+        : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(

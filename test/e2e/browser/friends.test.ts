@@ -87,15 +87,15 @@ describe("A guest and the owner of a wallet", () => {
     await link(ada, "Send message").click();
     await ada.getByLabel("Your message").fill(MARKUP);
     await button(ada, "Send").click();
-    await link(bob, /^\d+ new messages?$/).click();
-    await bob.getByRole("region", { name: "Your friends" }).getByRole("link").click();
+    await link(bob, /^Inbox ?1$/).click();
+    await link(bob, /^\d+ new messages?/).click();
     await see(bob, MARKUP);
     await button(ada, "Invite to a game").click();
     await button(ada.getByRole("dialog"), /^Tic.tac.toe \(2 players\)$/i).click();
     await link(bob, "Join my game").waitFor();
     await audit(bob, "conversation");
     await link(bob, "Join my game").click();
-    for (const page of [ada, bob]) await pressAsPlayer(page, "Join game", false);
+    await pressAsPlayer(bob, "Join game", false);
     for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
     await button(bob, "Chat").click();
     await bob.getByLabel("Your message").waitFor();

@@ -44,14 +44,22 @@ export async function act(target: Locator): Promise<void> {
 export const link = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole("link", { name, exact: true });
 
-/** Returns the row of a balance on the wallet's page. */
+/** Returns the list of tokens and items in one place on the wallet's page. */
 export const balance = (page: Page, title: string): Locator =>
-  page.getByRole("list", { name: "Balances" }).locator("li", { hasText: title });
+  page.getByRole("list", { name: "Balances" }).locator("> li", { hasText: title });
 
 /** Opens a tab, and a page in it. */
 export async function open(page: Page, tab: "Earn" | "Wallet", below?: string): Promise<void> {
   await link(page.getByRole("navigation", { name: "Main" }), tab).click();
   if (below !== undefined) await link(page.getByRole("main"), below).click();
+}
+
+/** Waits for an entry in a person's inbox. It uses a second tab, so that `page` stays where it is. */
+export async function seeInInbox(page: Page, text: string | RegExp): Promise<void> {
+  const tab = await page.context().newPage();
+  await tab.goto("/inbox");
+  await see(tab.locator(".cards, .positions"), text);
+  await tab.close();
 }
 
 /** Returns the address that is signed in. */

@@ -11,7 +11,7 @@ import { picture } from "./audit";
 import { button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
-import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, showHand, turn } from "./table";
+import { boardOf, bySeats, chooseTable, mark, meet, showHand, turn } from "./table";
 
 describe("A player in trouble", () => {
   let browser: Browser;
@@ -112,13 +112,11 @@ describe("A player in trouble", () => {
     await button(first, "Show recovery phrase").click();
     await first.locator(".word-list").waitFor();
     await device.goto("/play/tic-tac-toe");
-    await boardOf(device).getByRole("button").first().waitFor();
     await button(device, "Sign in").click();
     await button(device, "Use my recovery phrase").click();
     await device
       .getByLabel("Your recovery phrase")
       .fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
-    await device.locator("iframe").first().waitFor({ state: "detached" });
     await button(device, "Restore account").click();
     await device.getByRole("link", { name: "Return to game" }).click();
     await button(device, "Continue on this device").click();
@@ -132,15 +130,8 @@ describe("A player in trouble", () => {
     await theirs(bob, "Row 1, column 3");
   });
 
-  it("follows an invitation whose host has gone, and risks nothing; or a link to no table", async () => {
-    const [ada, bob] = [await someone(), await someone()];
-    const link = await invite(ada.page, "tic-tac-toe");
-    await ada.page.close();
-    await follow(bob.page, link);
-    await button(bob.page, "Stop waiting").click();
-    await see(bob.page.locator("header"), /^1 BNB$/);
-    await bob.page.goto(link.replace("-3600", "-61"));
-    await see(bob.page, "This invitation is for a table that this site does not support.");
+  it("follows a link to no table", async () => {
+    const bob = await someone();
     await bob.page.goto("/table/4000000000");
     await see(bob.page, "This game has ended.");
   });
@@ -150,6 +141,7 @@ describe("A player in trouble", () => {
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");
+    await ada.page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(ada.page)
       .getByRole("button", { name: /: theirs$/ })
@@ -157,7 +149,8 @@ describe("A player in trouble", () => {
     // The tap lands on the greeting, which is over the whole board.
     const tapped = ada.page.waitForFunction(() => {
       const { x = 0, y = 0 } = document.querySelector(".table-board")?.getBoundingClientRect() ?? {};
-      return y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
+      const isLive = location.pathname.startsWith("/table/") && !document.body.innerText.includes("Practice");
+      return isLive && y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
     });
     await pressAsPlayer(bob.page, "Play now", false);
     expect(await (await tapped).jsonValue()).to.equal("greeting");

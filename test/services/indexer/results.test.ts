@@ -33,6 +33,14 @@ describe("Ratings", () => {
     expect(await ratings("a", "stranger")).to.deep.equal([undefined, undefined]);
   });
 
+  it("leave out a game with a bot, which also earns no tournament points and no opponent [BOTS-6]", async () => {
+    const withTwo = { ...win("a", "b"), seats: ["a", "b", "bot"], shares: [10_000, 0, 0] };
+    await recordResults(store, [win("a", "bot"), win("bot", "b"), withTwo], { bot: "easy" });
+    const counts = ["rating", "points", "pair", "played"] as const;
+    const sizes = await Promise.all(counts.map(async (kind) => (await store.entitiesUnder(kind)).size));
+    expect(sizes).to.deep.equal([0, 0, 0, 7]);
+  });
+
   it("are pairwise by shares, divided by the number of opponents", () => {
     expect(ratingsAfter([1_500, 1_500, 1_500], [10_000, 0, 0], () => true)).to.deep.equal([1_516, 1_492, 1_492]);
     expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);
@@ -48,6 +56,15 @@ describe("Ratings", () => {
     expect(await ratings("a", "c")).to.deep.equal([1_544, 1_544]);
     await recordResults(store, [win("b", "a", DAY_SECONDS)]);
     expect(await ratings("a")).to.deep.equal([1_524]);
+  });
+
+  it("are stored with the result of each game that changes them", async () => {
+    const endings = [...Array.from({ length: 4 }, () => win("a", "b")), win("c", "c")];
+    await recordResults(store, endings);
+    const results = await Promise.all(endings.map(({ table }) => store.entity("result", table)));
+    expect(
+      results.map((result) => result?.ratings?.map(({ before, after }) => [before, after]).join(" ")),
+    ).to.deep.equal(["1500,1516 1500,1484", "1516,1531 1484,1469", "1531,1544 1469,1456", undefined, undefined]);
   });
 
   it("rank a player once, from the tenth different opponent on", async () => {

@@ -5,7 +5,7 @@ import type { IconName } from "../ui/icons";
 import type { Chain } from "./chain";
 import type { Found } from "./events";
 import type { Amount, Position } from "./position";
-import type { Site } from "./site";
+import type { Site, Token } from "./site";
 import type { ConnectedAccount } from "./transact";
 
 /**
@@ -81,15 +81,23 @@ export interface InboxEntry {
   readonly href: string;
 }
 
+export interface DueEntries {
+  readonly entries: readonly InboxEntry[];
+  /** The seconds until the entries next change without an event. */
+  readonly nextSeconds?: number | undefined;
+  /** More topics to follow, such as a contract whose events concern only the accounts that use it. */
+  readonly topics?: readonly (string | undefined)[];
+}
+
 /** Finds inbox entries for an account, whose address is given in lower case. */
 export interface InboxSource {
   /** Returns the topics of the change stream after which the entries are read again. Sources are not polled. */
   topics(account: string, contracts: OptionalContracts): readonly (string | undefined)[];
   /**
-   * Reads the entries that the header counts, and the seconds until they next change without an event. It runs on every
-   * page, so it should load the code for reading contracts only once the indexer has reported a reason to.
+   * Reads the entries that the header counts. It runs on every page, so it should load the code for reading contracts
+   * only once the indexer has reported a reason to.
    */
-  due(account: string): Promise<{ readonly entries: readonly InboxEntry[]; readonly nextSeconds?: number | undefined }>;
+  due(account: string): Promise<DueEntries>;
   /**
    * Reads the entries that anyone can cause, such as invitations from strangers. They appear only on the inbox page and
    * are not counted. They must not contain text that their sender chose.
@@ -142,7 +150,18 @@ export interface ItemRoute {
   readonly to: Chain;
 }
 
+/** An offer to buy a token with the home chain's native token. */
+export interface Purchase {
+  readonly costWei: bigint;
+  /** The smallest amount of the token that the purchase may yield. */
+  readonly minOut: bigint;
+  readonly warning?: string | undefined;
+  buy(user: ConnectedAccount): Promise<unknown>;
+}
+
 export interface WalletExtension {
+  /** Quotes the purchase of at least `amount` of a token, to cover a shortfall. Returns undefined if it is not for sale. */
+  readonly quotePurchase?: (site: Site, token: Token, amount: bigint) => Promise<Purchase | undefined>;
   /**
    * The funds that an account holds in the application. The wallet page shows them in a separate row and includes them
    * in the total.

@@ -8,10 +8,19 @@ import type { Sequencer } from "../sequencer";
 import type { Page } from "../execution/ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
-import { PAGE, activityQuery, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
+import {
+  PAGE,
+  activityQuery,
+  addressParams,
+  indexParams,
+  marketsQuery,
+  nonceQuery,
+  offersQuery,
+  page,
+} from "./requestMessages";
 import { requireScope, senderOf } from "./seatLane";
 
-/** Returns the pending state; throws BUSY while the sequencer recovers it. */
+/** Returns the pending state; throws BUSY with status 503 unless this process is the leader and serves clients. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
   if (state === undefined) throw new HttpError(503, "BUSY", busyMessage);
   return state;

@@ -2,7 +2,13 @@ import { same } from "../../../../protocol/layer2/transition/authority";
 import { itemOf } from "../../../../protocol/game/assetId";
 import { bytesToHex } from "../../../../protocol/hex";
 import { tableName } from "../../../../protocol/layer2/tableName";
-import { NO_ADDRESS, RUNNING, type Leaf, type LeafOf, type SessionKey } from "../../../../protocol/layer2/ledger/leaves";
+import {
+  NO_ADDRESS,
+  RUNNING,
+  type Leaf,
+  type LeafOf,
+  type SessionKey,
+} from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "./draft";
 import { RunningTables } from "./runningTables";
 
@@ -87,7 +93,8 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
       same(address, before.keys[slot]?.address ?? NO_ADDRESS);
     return same(before.owner, after.owner) && after.keys.every(isSameKey);
   }
-  if (before.kind === "Session" && after.kind === "Session") return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
+  if (before.kind === "Session" && after.kind === "Session")
+    return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
   if (before.kind === "Item" && after.kind === "Item") {
     return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
   }
@@ -142,11 +149,8 @@ export class OwnerIndex {
     }
   }
 
-  /**
-   * Rebuilds the index from all leaves.
-   * @param visit Called for every leaf, including empty ones.
-   */
-  rebuild(nextLeaf: number, visit?: (index: number, leaf: Leaf | undefined) => void): void {
+  /** Rebuilds the index from all leaves, and yields each of them, including empty ones. Iterate to the end. */
+  *rebuild(nextLeaf: number): Generator<Pick<Change, "index" | "after">> {
     const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
     for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
       lists.clear();
@@ -154,7 +158,7 @@ export class OwnerIndex {
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
       if (found !== undefined) this.link(index, found, "add");
-      visit?.(index, found);
+      yield { index, after: found };
     }
   }
 
