@@ -308,12 +308,12 @@ describe("Lockbox", function () {
     for (const name of ["lockbox", "remote"] as const)
       it(`cannot be stopped at the ${name} end once nobody could reverse it [QSC-12]`, async function () {
         const { admin, pauser, linker, bob, [name]: end } = await loadFixture(bridged);
-        const lower = (by = pauser) =>
-          end.connect(by).setInboundLimit(name === "remote" ? HOME : REMOTE, { ...UNLIMITED, capacity: 0n });
+        const chain = name === "remote" ? HOME : REMOTE;
+        await end.connect(pauser).setInboundLimit(chain, { ...UNLIMITED, window: 2n });
+        const lower = (by = pauser) => end.connect(by).setInboundLimit(chain, { capacity: 0n, window: 2n });
         const expectRefusals = async () => {
           // A shorter window makes this a delayed change, which must not get around the rule.
-          const closeLater = () =>
-            end.connect(linker).setInboundLimit(name === "remote" ? HOME : REMOTE, { capacity: 0n, window: 1n });
+          const closeLater = () => end.connect(linker).setInboundLimit(chain, { capacity: 0n, window: 1n });
           for (const stop of [lower, () => lower(linker), closeLater, () => end.connect(pauser).pause()])
             await expect(stop()).to.be.revertedWithCustomError(end, "AdminRenounced");
         };

@@ -383,6 +383,13 @@ describe("StakeGovernor", () => {
       await proposing(f.zoe);
     });
 
+    it("can propose with exactly the threshold, staked in the last second before the checkpoint [GOV-7]", async () => {
+      const [checkpoint, threshold] = [await nextEpochStart(), await f.governor.proposalThreshold()];
+      await at(checkpoint - 1n);
+      await f.pledges.connect(f.zoe.signer).pledge(0, threshold, 0);
+      await expect(proposing(f.zoe)).not.to.be.rejected;
+    });
+
     it("cannot propose with COS that counts for its validator, or that it is withdrawing [GOV-7]", async () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
