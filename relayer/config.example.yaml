@@ -143,6 +143,10 @@ chains:
 #     # Directory of the write-ahead log. Each sequencer needs its own, on a durable disk. A second process that uses
 #     # the same directory does not start.
 #     directory: data/sequencer
+#     # PostgreSQL database that holds the log instead of the directory, so that other processes with this configuration
+#     # can stand by and take over. It also holds the relayer's store, unless `store.postgres` is set. Give it a database
+#     # and a role of its own, and a synchronous replica. See docs/concepts/high-availability.md.
+#     postgres: postgres://sequencer:password@host:5432/sequencer
 #     # The origin at which players reach the sequencer. The sequencer probes it every second, and suspends timeouts
 #     # while it is unreachable. Without it, players can lose on time while your reverse proxy is down.
 #     origin: https://layer2.example
@@ -192,8 +196,9 @@ chains:
 #     # Number of bytes written to the log between two checkpoints. A checkpoint saves the whole state, and execution
 #     # pauses until it is complete.
 #     checkpointBytes: 256000000
-#     # Set this to true for one start if another process has posted batches with this key. The sequencer then
-#     # continues from the latest batch on chain, and keeps the transactions that it has acknowledged.
+#     # Set this to true for one start to confirm that no other sequencer with this key is running. The sequencer asks
+#     # for it if its log is empty, copied or restored, or lacks a batch that its key has posted. It then continues from
+#     # the latest batch on chain, and keeps the transactions in its own log.
 #     takeOver: false
 
 # Key that signs lane headers, signer rotations and batch certificates. Create it with `relayer keys new`. Without a

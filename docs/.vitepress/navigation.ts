@@ -57,7 +57,8 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     "Concepts",
     pagesIn(
       "concepts",
-      "messaging bridging games rollup withdrawals free-moves abuse-protection state-channels accounts validators economics",
+      "messaging bridging games rollup withdrawals free-moves abuse-protection high-availability state-channels accounts " +
+        "validators economics",
     ),
   ),
   group("Specification", [

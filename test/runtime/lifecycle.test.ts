@@ -19,6 +19,19 @@ function collectingLog(): { readonly log: Log; readonly lines: Record<string, un
 const untilAborted = (signal: AbortSignal): Promise<unknown> => once(signal, "abort");
 
 describe("relayer lifecycle", () => {
+  it("runs beforeStop once while the parts still work, and stops even if it fails", async () => {
+    const [signals, seen] = [new EventEmitter(), new Array<string>()];
+    const beforeStop = async (): Promise<void> => {
+      await new Promise((resolve) => setImmediate(resolve));
+      seen.push("before");
+      throw new Error("layer 1 is down");
+    };
+    const part = (signal: AbortSignal) => untilAborted(signal).then(() => seen.push("aborted"));
+    const running = runUntilStopped([part], [], { log: collectingLog().log, drainMs: 5_000, signals, beforeStop });
+    for (const name of ["SIGINT", "SIGTERM"]) signals.emit(name);
+    expect([await running, seen]).to.deep.equal([0, ["before", "aborted"]]);
+  });
+
   for (const name of ["SIGTERM", "SIGINT"]) {
     it(`drains and closes in order on ${name}`, async () => {
       const signals = new EventEmitter();

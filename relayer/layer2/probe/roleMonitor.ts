@@ -60,6 +60,8 @@ export class RoleMonitor {
     metrics.l2Term.set(term);
     metrics.l2StandbyReady.set(Number(role === "standby" && isReady));
     metrics.l2StandbyLag.set(lagSeconds);
+    // Only the leader knows these, and old values would look like batches that are never posted.
+    if (role === "standby") for (const stage of ["sealed", "posted"]) metrics.l2Batch.remove({ stage });
     if (role !== before.role) log.info({ role, term }, "sequencer role changed");
     if (role === "standby" && isReady && !before.isReady) log.info("standby ready");
     if (before.role === "leader" && role !== "leader") this.onSteppedDown();

@@ -93,7 +93,7 @@ export interface ChainState {
   readonly time: bigint;
   /** The account that posted the batch. */
   readonly poster: Uint8Array;
-  /** The accounts that posted the batches since the last final one, in lowercase hex. */
+  /** The accounts that posted this batch and the others since the last final one, in lowercase hex. */
   readonly posters: ReadonlySet<string>;
   /** A copy; the caller may modify it. */
   readonly ledger: Ledger;

@@ -379,6 +379,21 @@ describe("relayer configuration", () => {
     expect(parsed(document).chains[0]?.quorum).to.equal(1);
   });
 
+  it("moves the store to the database of a shared log, unless it is named or other roles use it", () => {
+    const [log, other] = ["postgres://127.0.0.1/log", "postgres://127.0.0.1/other"];
+    const shared = (changes: object = {}, postgres = log): Document => ({
+      ...{ operator: "one", roles: { sequencer: true }, send: true, sender: { privateKey: KEY } },
+      chains: [{ name: "home", deployment: HOME, rpcUrls: ["http://127.0.0.1:8545"] }],
+      rollup: { sequencer: { postgres } },
+      ...changes,
+    });
+    const roles = { sequencer: true, challenger: true };
+    expect(parsed(shared()).store).to.deep.equal({ postgres: log });
+    expect(parsed(shared({ roles, store: { postgres: other } })).store).to.deep.equal({ postgres: other });
+    expect(rejection(() => parsed(shared({ roles })))[0]).to.match(/^store: /);
+    expect(rejection(() => parsed(shared({}, "mysql://a")))[0]).to.match(/^sequencer.postgres: /);
+  });
+
   it("lets the environment name the store and the password files", () => {
     const document = {
       ...minimal(),

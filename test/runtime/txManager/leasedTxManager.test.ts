@@ -137,6 +137,27 @@ describe("LeasedTxManager", () => {
       (error: unknown) => (error instanceof RelayerError ? error.code : error),
     );
 
+  it("takes the lease only while its condition holds, and releases it afterwards", async () => {
+    let leader = "first";
+    const [first, second] = [start("first"), start("second")];
+    first.txManager.holdOnlyWhile(() => leader === "first");
+    second.txManager.holdOnlyWhile(() => leader === "second");
+    for (const [name, process, other] of [
+      ["second", second, first],
+      ["first", first, second],
+    ] as const) {
+      leader = name;
+      await process.sends();
+      expect(await other.txManager.recover(other.signal)).to.equal(undefined);
+    }
+    leader = "nobody";
+    await until(
+      async () => !(await stores[0]!.leases.isHeld(ACCOUNT.chainId, "deliverer", 60_000)),
+      () => "it is still held",
+    );
+    expect([first.txManager.sending, second.txManager.sending]).to.deep.equal([undefined, undefined]);
+  });
+
   it("lets one of two processes send, and the other one when that gives the right back", async () => {
     const first = start("first");
     await first.sends();

@@ -1,6 +1,6 @@
 import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, getBytes, parseEther } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
@@ -89,9 +89,12 @@ describe("A site's backup", () => {
   }
 
   /** Starts every service that stores data. The sequencer runs in this thread, so that it can use the chain's clock. */
-  async function start(site: SiteConfig): Promise<{ readonly api: SequencerApi; readonly relay: string }> {
+  async function start(
+    site: SiteConfig,
+    takeOver = false,
+  ): Promise<{ readonly api: SequencerApi; readonly relay: string }> {
     const { store, rollup } = site.sequencer!;
-    const layer2 = await startLayer2(fixture.deployment, {}, { store, log: rollup!.sequencer!.directory });
+    const layer2 = await startLayer2(fixture.deployment, {}, { store, log: rollup!.sequencer!.directory }, takeOver);
     stops.unshift(layer2.stop);
     const relay = await startChatRelay(dirname(site.nostr.keyFile), site.nostr.store);
     stops.unshift(relay.close);
@@ -167,8 +170,6 @@ describe("A site's backup", () => {
     await stopAll();
     expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);
     renameSync(lost.directory, `${lost.directory}-lost`);
-    // A restored sequencer continues only after its account has stopped posting for a while.
-    await time.increase(120);
 
     const config = await restoreElsewhere(backup, "site");
     finishSiteRestore(config);
@@ -177,7 +178,7 @@ describe("A site's backup", () => {
       join(dirname(config), "data/site"),
       true,
     ]);
-    ({ api, relay } = await start(site));
+    ({ api, relay } = await start(site, true));
     const board = await fetch(`${urlOf(site.files)}/files/${fileIdOf(BOARD).cid}`);
     expect(Buffer.from(await board.arrayBuffer()).equals(BOARD)).to.equal(true);
     expect(await jwks(site))

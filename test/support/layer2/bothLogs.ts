@@ -3,6 +3,9 @@ import { systemClock } from "../../../runtime/systemClock";
 import { startPostgres, type LocalPostgres } from "../store/postgres";
 import { testLogs } from "./sequencer";
 
+/** A clock by which a lease never lapses, however busy the machine is. */
+const UNHURRIED = { ...systemClock, now: () => 0, monotonic: () => 0 };
+
 /** Starts PostgreSQL for the current suite. The returned object has the database's URL once its tests run. */
 export function withLogDatabase(): { readonly url: string; readonly server: LocalPostgres } {
   const database = {} as { url: string; server: LocalPostgres };
@@ -22,7 +25,7 @@ export function describeOnBothLogs(title: string, suite: () => void): void {
   describe(`${title} (log in files)`, suite);
   describe(`${title} (log in PostgreSQL)`, () => {
     const [database, inFiles] = [withLogDatabase(), testLogs.of];
-    before(() => void (testLogs.of = (directory) => new PostgresLogStore(database.url, directory, systemClock)));
+    before(() => void (testLogs.of = (directory) => new PostgresLogStore(database.url, directory, UNHURRIED)));
     after(() => void (testLogs.of = inFiles));
     suite();
   });

@@ -41,11 +41,13 @@ export interface RunningLayer2 {
 /**
  * @param reading Replaces options of the chain's reader.
  * @param data Where the sequencer stores its log and its database.
+ * @param takeOver Confirms a takeover, which a restored log needs.
  */
 export async function startLayer2(
   { rollup: contracts, gateway, cosStaking, deploymentFile }: Deployment,
   reading: Partial<EndpointQuorumOptions> = {},
   data = { log: join(temporaryFolder("layer2-"), "log"), store: { sqlite: ":memory:" } as StoreLocation },
+  takeOver = false,
 ): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer: account } = await parts();
@@ -82,7 +84,7 @@ export async function startLayer2(
     ...{ ...shared, rollup: target, crypto: await createLedgerCrypto(), provesFinal: true },
     gateway: (await gateway.getAddress()).toLowerCase(),
   });
-  const config = { ...configOf(data.log), staking: (await cosStaking?.getAddress())?.toLowerCase() };
+  const config = { ...configOf(data.log), takeOver, staking: (await cosStaking?.getAddress())?.toLowerCase() };
   const sequencer = await assembleSequencer(
     { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner },
     end.signal,
@@ -137,5 +139,4 @@ const configOf = (directory: string) =>
     receipts: 1_000,
     maxUnposted: 100,
     checkpointBytes: 1_000_000,
-    takeOver: false,
   }) as const;

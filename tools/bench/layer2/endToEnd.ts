@@ -77,7 +77,8 @@ async function configOf(fixture: RollupFixture, endpoint: string, port: number, 
   const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
   const chain = { deployment, rpcUrls: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
   const sequencer = {
-    ...{ directory: "log", mode, perClient: 1_000_000 },
+    // The benchmark has launched the rollup with the same key.
+    ...{ directory: "log", mode, perClient: 1_000_000, takeOver: true },
     batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
     quotas: { signerPercent: 1_000, ipPercent: 1_000, dailyGas: Number.MAX_SAFE_INTEGER },
   };

@@ -8,7 +8,15 @@ import { WebSocket } from "ws";
 import { SOCKET } from "../../../../relayer/layer2/sequencer/api/requestMessages";
 import { until } from "../../../support/scenes/operators";
 import { generator } from "../../../support/random";
-import { Layer1Process, NEVER_MS, TIMEOUT_MS, leafOf, type Observer, type SequencerProcess } from "./support";
+import {
+  Layer1Process,
+  NEVER_MS,
+  TIMEOUT_MS,
+  leafOf,
+  type Observer,
+  type SequencerChoice,
+  type SequencerProcess,
+} from "./support";
 import { FAULT } from "../../../support/layer2/threadFaults";
 import { player } from "../../../support/layer2/ledger";
 
@@ -189,7 +197,7 @@ describe("a sequencer process that is killed, or started twice", function () {
     await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said);
   });
 
-  it("posts nothing in the place of another one that was started by mistake, whichever comes first", async () => {
+  it("acknowledges nothing beside another one with its key until a takeover is confirmed, and posts on SIGTERM", async () => {
     const { keys } = layer1;
     const nodes = await layer1.observer();
     const payments = new Payments();
@@ -207,25 +215,30 @@ describe("a sequencer process that is killed, or started twice", function () {
     const slow = await layer1.sequencer({ name: "slow", key: keys.sequencer, ageMs: NEVER_MS });
     await layer1.taking(slow);
     await pay(slow, 0);
-    // The same log first, then the same key with its own log.
-    const twin = await layer1
-      .sequencer({ name: "twin", folder: "slow", key: keys.sequencer, ageMs: 50 })
-      .catch((error: Error) => error);
-    const rejected = (): string => (twin instanceof Error ? twin.message : twin.said());
-    await until(() => rejected().includes("LOG_LOCKED"), rejected);
-    const quick = await layer1.sequencer({ name: "quick", key: keys.sequencer, ageMs: 50 });
+    // The same log first, then the same key without a log.
+    const refuses = async (code: string, choice: Partial<SequencerChoice>): Promise<void> => {
+      const started = await layer1
+        .sequencer({ name: "quick", key: keys.sequencer, ageMs: 50, hasNoLog: true, ...choice })
+        .catch((error: Error) => error);
+      const said = (): string => (started instanceof Error ? started.message : started.said());
+      await until(() => said().includes(code), said);
+      if (!(started instanceof Error)) await started.kill();
+    };
+    await refuses("LOG_LOCKED", { name: "twin", folder: "slow" });
+    await refuses("TAKEOVER_REQUIRED", {});
+    const quick = await layer1.sequencer({ name: "quick", key: keys.sequencer, ageMs: 50, takeOver: true });
     await layer1.taking(quick);
-    await pay(quick, 1);
-    await payments.arePosted(nodes, [1]);
     await stopped(slow);
     await slow.kill();
+    await pay(quick, 1);
+    await payments.arePosted(nodes, [1]);
 
     // The first one again, by its operator's instruction: now the other one is too late.
-    const again = await layer1.sequencer({ name: "slow", key: keys.sequencer, ageMs: 50, takeOver: true });
+    const again = await layer1.sequencer({ name: "slow", key: keys.sequencer, ageMs: NEVER_MS, takeOver: true });
     await payments.arePosted(nodes, [0, 1]);
-    await pay(quick, 2);
     await stopped(quick);
     await pay(again, 0);
+    await again.stop();
     await payments.arePosted(nodes, [0, 1]);
     expect(new Set(await layer1.posters())).to.deep.equal(new Set([keys.sequencer.address]));
   });

@@ -9,6 +9,9 @@ import type { DataRoute } from "../../../../relayer/config/config";
 import type { FollowerEvent } from "../../../../relayer/layer2/follower/followerEvents";
 import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
 import { RollupRunner } from "../../../../relayer/layer2/runFollower";
+import { logScope } from "../../../../relayer/layer2/sequencer/storage/logPort";
+import { encodeState } from "../../../../relayer/layer2/sequencer/storage/stateFile";
+import { WriteAheadLog } from "../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { Store } from "../../../../relayer/store/store";
 import { systemClock } from "../../../../runtime/systemClock";
 import { L2Account } from "../../../../sdk/layer2/l2Account";
@@ -41,6 +44,8 @@ export interface SequencerChoice {
   /** Age at which its batches end. */
   readonly ageMs: number;
   readonly takeOver?: boolean;
+  /** Starts it without a log. By default, the sequencer's key has a log that ends with the batches of `layer2`. */
+  readonly hasNoLog?: boolean;
   /** Data route of its batches; calldata by default. */
   readonly mode?: DataRoute;
   /** Endpoint of layer 1, if not the node itself. */
@@ -105,6 +110,8 @@ export class Layer1Process {
     const { name, key, ageMs, takeOver = false, mode = "calldata" } = choice;
     const directory = join(this.directory, name);
     mkdirSync(directory, { recursive: true });
+    const logDirectory = join(this.directory, choice.folder ?? name, "log");
+    if (key === this.keys.sequencer && choice.hasNoLog !== true) await this.writeLog(logDirectory);
     const port = await freePort();
     const url = `http://127.0.0.1:${port}`;
     const yaml = stringify({
@@ -125,7 +132,7 @@ export class Layer1Process {
       rollup: {
         pollMs: POLL_MS,
         sequencer: {
-          directory: join(this.directory, choice.folder ?? name, "log"),
+          directory: logDirectory,
           origin: url,
           mode,
           batch: { ageMs },
@@ -151,6 +158,17 @@ export class Layer1Process {
     };
     this.sequencers.push(sequencer);
     return sequencer;
+  }
+
+  /** Writes the log that a sequencer would have if it had posted the batches of `layer2`, unless there is one. */
+  private async writeLog(directory: string): Promise<void> {
+    const { ledger, latest, batches } = this.layer2;
+    if (batches.length === 0 || existsSync(directory)) return;
+    mkdirSync(directory, { recursive: true });
+    const scope = logScope(BigInt(CHAIN_ID), (await this.fixture.rollup.getAddress()).toLowerCase());
+    const [number, time] = [BigInt(latest.batch.number), BigInt(latest.batch.time)];
+    const finish = await WriteAheadLog.create(directory, scope, number, encodeState({ ledger, number, time }));
+    await (await finish([])).close();
   }
 
   /** Waits until a sequencer accepts transactions. */

@@ -77,7 +77,7 @@ describe("the sequencer's probe", () => {
 });
 
 describe("the outage monitor", () => {
-  it("counts the seconds of each outage, and logs a long one once", async () => {
+  it("counts the seconds of each outage, and logs a long one once, but not the time as a standby", async () => {
     const [metrics, lines, end] = [new Metrics(), [] as { readonly level: string }[], new AbortController()];
     let now = 0;
     const sleep = async (milliseconds: number): Promise<void> => void ((now += milliseconds) >= 60_000 && end.abort());
@@ -93,13 +93,14 @@ describe("the outage monitor", () => {
         errors.add(monitor.status.probeError);
         if (now < 2_000) throw new Error("the thread is being restarted");
         if (now >= 50_000 && now < 53_000) throw new TimedOut(2_000);
+        if (now >= 40_000 && now < 50_000) return "standby";
         return hasSucceeded ? undefined : "unreachable";
       },
     });
     await monitor.run(end.signal);
     const { values } = await metrics.l2TimeoutsSuspended.get();
     const seconds = Object.fromEntries(values.map(({ labels, value }) => [labels.cause, value]));
-    expect(seconds).to.deep.equal({ recovering: 2, unreachable: 30, stalled: 3, layer1: 0, full: 0 });
+    expect(seconds).to.deep.equal({ recovering: 2, unreachable: 30, stalled: 3, layer1: 0, full: 0, lease: 0 });
     expect(lines.map(({ level }) => level)).to.deep.equal(["warn", "info"]);
     expect([...errors]).to.deep.equal([undefined, "refused"]);
   });

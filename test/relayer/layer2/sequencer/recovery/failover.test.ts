@@ -1,0 +1,416 @@
+import { randomUUID } from "node:crypto";
+import { expect } from "chai";
+import { hexlify } from "ethers";
+import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
+import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { addRollupRoutes } from "../../../../../relayer/layer2/sequencer/api/layer2Routes";
+import { Layer2Socket } from "../../../../../relayer/layer2/sequencer/api/layer2Socket";
+import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
+import type { Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
+import { STALL_MS } from "../../../../../relayer/layer2/sequencer/intake/outages";
+import type { RoleReport } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
+import { encodeRecord } from "../../../../../relayer/layer2/sequencer/storage/logRecord";
+import { PostgresLogStore } from "../../../../../relayer/layer2/sequencer/storage/postgres/postgresLogStore";
+import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { Store } from "../../../../../relayer/store/store";
+import { lastAttempt } from "../../../../../relayer/store/submitAttempt";
+import { RelayerError, failureCode, retriableError } from "../../../../../runtime/errors";
+import { createHttpApi } from "../../../../../runtime/http/httpApi";
+import { HttpError } from "../../../../../runtime/http/httpError";
+import { systemClock } from "../../../../../runtime/systemClock";
+import { codeOf, errorOf } from "../../../../support/expectError";
+import { withLogDatabase } from "../../../../support/layer2/bothLogs";
+import { DOMAIN } from "../../../../support/layer2/ledger";
+import {
+  PausableClock,
+  asAdmin,
+  beginSession,
+  expire,
+  openLog,
+  sql,
+  textsOf,
+} from "../../../../support/layer2/logSessions";
+import {
+  MemoryChain,
+  OPTIONS,
+  accountOf,
+  balance,
+  balanceOf,
+  fund,
+  launch,
+  newDirectory,
+  player,
+  signed,
+  stakesOf,
+  until,
+  type Running,
+  type StartOptions,
+} from "../../../../support/layer2/sequencer";
+import { SequencerScene } from "../../../../support/layer2/sequencerScene";
+
+const SOURCE = "127.0.0.1";
+const NEVER = new AbortController().signal;
+/** Limits under which a batch with a transaction stays open. */
+const SLOW = { limits: { ...OPTIONS.limits, ageMs: 600_000, ageBehindMs: 600_000 } };
+
+const payment = (nonce: bigint, amount = 1n): Uint8Array =>
+  signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }, 0, nonce);
+
+async function receiptOf({ sequencer }: Running, bytes: Uint8Array): Promise<Receipt> {
+  const [result] = await sequencer.intake.submit(SOURCE, [bytes]);
+  if (result === undefined || "rejected" in result) throw new Error(`rejected: ${result?.rejected.code}`);
+  return result.receipt;
+}
+
+const statusOf = async (failing: Promise<unknown>): Promise<number> => (await errorOf(failing, HttpError)).status;
+const reportsOf = ({ events }: Running): RoleReport[] =>
+  events.flatMap((event) => (event.kind === "role" ? [event.report] : []));
+const reasonsOf = ({ events }: Running): string[] =>
+  events.flatMap((event) => (event.kind === "session_ended" ? [event.reason] : []));
+const hasFailed = ({ events }: Running, part: string): boolean =>
+  events.some((event) => event.kind === "failed" && event.part === part);
+
+/** Waits until a sequencer is a leader that serves clients, or a standby that is ready. */
+async function becomes(running: Running, role: RoleReport["role"]): Promise<void> {
+  const report = (): RoleReport | undefined => reportsOf(running).at(-1);
+  await Promise.race([until(() => report()?.role === role && report()?.isReady === true), running.ended]);
+}
+
+describe("sequencers that share a log", () => {
+  const database = withLogDatabase();
+  let chain: MemoryChain;
+  let scope: string;
+  let started: Pick<Running, "stop">[];
+
+  beforeEach(() => {
+    [chain, scope, started] = [new MemoryChain(), randomUUID(), []];
+    fund(chain, 50);
+  });
+  afterEach(() => Promise.allSettled(started.map((each) => each.stop())));
+
+  /** Starts a sequencer with its own clock for the lease, and its own view of layer 1, which `outage` can cut off. */
+  async function node(options: StartOptions = {}) {
+    const [leaseClock, clock, outage] = [new PausableClock(), new PausableClock(), { isOn: false }];
+    const unavailable = () => Promise.reject(retriableError("no endpoint responds"));
+    const view = new Proxy(chain, {
+      get(target, name) {
+        const value: unknown = Reflect.get(target, name);
+        if (typeof value !== "function") return value;
+        return outage.isOn && name !== "prepare" ? unavailable : value.bind(target);
+      },
+    });
+    const logs = new PostgresLogStore(database.url, scope, leaseClock);
+    const running = await launch(view, "", { logs, clock, stakes: stakesOf({ 0: 0.5 }), ...options });
+    started.push(running);
+    return { ...running, leaseClock, clock, outage };
+  }
+
+  async function nodeAs(role: RoleReport["role"], options?: StartOptions) {
+    const running = await node(options);
+    await becomes(running, role);
+    await until(() => role === "standby" || running.sequencer.state?.leaf(balanceOf(49)) !== undefined);
+    return running;
+  }
+
+  /** Pauses the leader of the first term, and waits until the standby has taken over. */
+  async function depose(leader: Awaited<ReturnType<typeof node>>, standby: Running): Promise<void> {
+    leader.leaseClock.pause();
+    await until(async () => (await expire(database.url, scope), standby.sequencer.state !== undefined));
+  }
+
+  /** Runs `meanwhile` while no frame can be written. */
+  const whileStalled = <Result>(meanwhile: () => Promise<Result>): Promise<Result> =>
+    asAdmin(database.url, async (client) => {
+      await client.query("begin; lock table sequencer_frames in exclusive mode");
+      return meanwhile();
+    });
+
+  it("lets a standby take over with every receipt, index and delegation, and post the open batch [SEQ-9]", async () => {
+    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby")];
+    const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(77).address, amount: 10n } as const;
+    const receipts = [await receiptOf(leader, signed(toNew, 0, 0n)), await receiptOf(leader, payment(1n))];
+    const [lender, borrower] = [hexlify(player(0).address), hexlify(player(1).address)];
+    await leader.sequencer.shares.lend(lender, { borrower, gameId: 0n, shareBps: 100, until: chain.time + 999n });
+    await depose(leader, standby);
+    expect(receipts.map(({ hash }) => standby.sequencer.receipts.get(hash))).to.deep.equal(receipts);
+    expect(standby.sequencer.state?.index.accountsOf(toNew.to, { after: 0, limit: 9 })).to.deep.equal([accountOf(50)]);
+    expect(standby.sequencer.shares.ofOwner(borrower)).to.have.lengthOf(1);
+    expect(reportsOf(standby).at(-1)).to.include({ role: "leader", term: 2 });
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 2));
+  });
+
+  it("does not visit the accounts when it takes over [SEQ-10]", async () => {
+    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const { hash } = await receiptOf(leader, payment(0n));
+    await until(() => standby.sequencer.receipts.get(hash) !== undefined);
+    const { bytes, leaf } = Ledger.prototype;
+    const visited = new Set<number>();
+    const noting = <Value>(read: (index: number) => Value) =>
+      function (this: Ledger, index: number): Value {
+        return (visited.add(index), read.call(this, index));
+      };
+    Object.assign(Ledger.prototype, { bytes: noting(bytes), leaf: noting(leaf) });
+    await depose(leader, standby).finally(() => Object.assign(Ledger.prototype, { bytes, leaf }));
+    expect(visited.size).to.equal(0);
+  });
+
+  it("gives a double spend at a deposed leader status 503, and makes that leader a standby [SEQ-3]", async () => {
+    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby")];
+    await depose(leader, standby);
+    await receiptOf(standby, payment(0n, 600_000n));
+    expect(await statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n, 700_000n)]))).to.equal(503);
+    leader.leaseClock.resume();
+    await becomes(leader, "standby");
+    expect([reasonsOf(leader), leader.sequencer.probed(true)]).to.deep.equal([["deposed"], "standby"]);
+    await standby.sequencer.drain(NEVER);
+    await becomes(leader, "leader");
+    expect(balance(leader, 0)).to.equal(400_000n);
+  });
+
+  it("serves nothing from a standby, or from a leader whose lease has lapsed [SEQ-11]", async () => {
+    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const { hash } = await receiptOf(leader, payment(0n));
+    const statuses = async ({ sequencer }: Running): Promise<readonly unknown[]> => {
+      const [api, rate] = [createHttpApi([], { error: () => undefined }), new SubmissionRate(99, 99, systemClock)];
+      const venue = { chainId: BigInt(DOMAIN.chainId), rollup: DOMAIN.verifyingContract };
+      addRollupRoutes(api, { ...venue, mode: "calldata", fastStakes: new Map(), sequencer }, rate);
+      const responses = await Promise.all([
+        ...["", "/leaves/1", `/transactions/${hexlify(hash)}`, "/batches/1"].map((path) =>
+          api.inject(`/rollup${path}`),
+        ),
+        api.inject({ method: "POST", url: "/rollup/transactions", payload: { transactions: [hexlify(payment(0n))] } }),
+      ]);
+      const socket = new Layer2Socket({ sequencer, rate, send: () => undefined });
+      const subscribing = socket.received(0, { id: SOURCE, address: SOURCE }, '{"id":1,"subscribe":{"batches":true}}');
+      return [
+        ...new Set(responses.map(({ statusCode }) => statusCode)),
+        await subscribing.then(
+          () => "open",
+          () => "closed",
+        ),
+      ];
+    };
+    await until(() => leader.sequencer.progress.sealed > 0n);
+    expect([await statuses(leader), await statuses(standby)]).to.deep.equal([
+      [200, "open"],
+      [503, "closed"],
+    ]);
+    standby.sequencer.requireReady();
+    await standby.stop();
+    // The second step follows any renewal that was already under way.
+    leader.leaseClock.pause().aheadMs += 5_000;
+    await sql(database.url, "select from sequencer_leases for update");
+    leader.leaseClock.aheadMs += 5_000;
+    expect([await statuses(leader), leader.sequencer.probed(true)]).to.deep.equal([[503, "closed"], "lease"]);
+  });
+
+  it("answers a request in flight with 503 when the lease lapses, and resumes if nobody took over [SEQ-11]", async () => {
+    const leader = await nodeAs("leader", SLOW);
+    await whileStalled(async () => {
+      const submitting = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n)]));
+      await until(() => balance(leader, 1) > 1_000_000n);
+      leader.leaseClock.aheadMs += 5_000;
+      expect(await submitting).to.equal(503);
+    });
+    await becomes(leader, "leader");
+    await receiptOf(leader, payment(0n));
+    expect([balance(leader, 1), reasonsOf(leader), reportsOf(leader).at(-1)?.term]).to.deep.equal([1_000_001n, [], 1]);
+  });
+
+  it("undoes batches that are too old when it takes over, and another standby follows the rewritten log", async () => {
+    const leader = await nodeAs("leader", { send: false });
+    const [next, last] = [await nodeAs("standby"), await nodeAs("standby")];
+    for (const nonce of [0n, 1n]) {
+      const { place } = await receiptOf(leader, payment(nonce));
+      await until(() => leader.sequencer.progress.sealed >= place.batch);
+    }
+    const { hash } = await receiptOf(leader, payment(2n));
+    await until(() => last.sequencer.receipts.get(hash) !== undefined);
+    last.outage.isOn = true;
+    await until(() => hasFailed(last, "failover"));
+    chain.ahead = 2_000n;
+    await leader.stop();
+    await becomes(next, "leader");
+    expect(next.events.find(({ kind }) => kind === "rebased")).to.include({ from: 0n, again: 3, dropped: 0 });
+    expect(next.sequencer.state?.index.balancesOf(accountOf(1), { after: 0, limit: 9 })).to.deep.equal([balanceOf(1)]);
+    await until(() => chain.latest.sealed?.transactions === 3);
+    last.outage.isOn = false;
+    await until(() => reasonsOf(last).includes("replaced"));
+    await next.stop();
+    await becomes(last, "leader");
+    expect(last.sequencer.state?.engine.ledger.state().root).to.deep.equal(chain.latest.batch.state.root);
+    expect(last.events.map(({ kind }) => kind)).not.to.include("frames_lost");
+  });
+
+  it("hands over after 15 seconds without layer 1, but only to a standby that can read it", async () => {
+    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    for (const each of [leader, standby]) each.outage.isOn = true;
+    await until(() => [leader, standby].every((each) => hasFailed(each, "failover")));
+    await sql(database.url, "delete from sequencer_standbys");
+    leader.clock.aheadMs += 15_000;
+    const reports = reportsOf(leader).length;
+    await until(() => reportsOf(leader).length > reports + 1);
+    expect([reasonsOf(leader), leader.sequencer.state !== undefined]).to.deep.equal([[], true]);
+    standby.outage.isOn = false;
+    await becomes(standby, "leader");
+    expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
+  });
+
+  it("leaves a free lease alone while the standby cannot read layer 1", async () => {
+    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    standby.outage.isOn = true;
+    await until(() => reportsOf(standby).at(-1)?.isReady === false);
+    expect(() => standby.sequencer.requireReady()).to.throw(Error);
+    await leader.stop();
+    const reports = reportsOf(standby).length;
+    await until(() => reportsOf(standby).length > reports + 1);
+    expect(await sql(database.url, "select term from sequencer_leases where scope = $1", scope)).to.deep.equal([
+      { term: 1 },
+    ]);
+    standby.outage.isOn = false;
+    await becomes(standby, "leader");
+  });
+
+  it("does not ask for the lease if its replay gives another state hash, unless the operator confirms [SEQ-10]", async () => {
+    const leader = await nodeAs("leader", SLOW);
+    const { place } = await receiptOf(leader, payment(0n));
+    await leader.stop();
+    // Another version seals the open batch with a result that this one does not get.
+    const store = new PostgresLogStore(database.url, scope, systemClock);
+    const { session } = await beginSession(store);
+    await session.acquire();
+    const log = await openLog(session);
+    await textsOf(log);
+    log.append(encodeRecord({ kind: "seal", number: place.batch, stateHash: new Uint8Array(32) }));
+    for (const each of [log, session, store]) await each.close();
+
+    expect(await codeOf((await node()).ended)).to.equal("LOG_DIVERGED");
+    expect(await sql(database.url, "select term from sequencer_leases where scope = $1", scope)).to.deep.equal([
+      { term: 2 },
+    ]);
+    expect(balance(await nodeAs("leader", { takeOver: true }), 1)).to.equal(1_000_001n);
+  });
+
+  it("keeps leading and posting when the database restarts during a posting", async () => {
+    const leader = await nodeAs("leader");
+    const [store, post] = [await Store.open({ postgres: database.url }), chain.post.bind(chain)];
+    started.push({ stop: () => store.close() });
+    let resume = (): void => undefined;
+    const stopped = new Promise<void>((resolve) => (resume = resolve));
+    chain.post = async (sealed, parent) => {
+      await stopped;
+      await lastAttempt(store, { chainId: 1n, sender: hexlify(chain.poster), key: "batch" });
+      return post(sealed, parent);
+    };
+    const { place } = await receiptOf(leader, payment(0n));
+    await until(() => leader.sequencer.progress.sealed >= place.batch);
+    await database.server.restart(async () => {
+      resume();
+      await Promise.race([until(() => hasFailed(leader, "batcher")), leader.ended]);
+    });
+    await until(() => chain.latest.batch.number >= place.batch);
+    const codes = leader.events.flatMap((event) => (event.kind === "failed" ? [failureCode(event.error)] : []));
+    expect([new Set(codes), reasonsOf(leader)]).to.deep.equal([new Set(["STORE_UNAVAILABLE"]), []]);
+  });
+
+  it("hands its open batch to a ready standby when it is drained", async () => {
+    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    const { place } = await receiptOf(leader, payment(0n));
+    await leader.sequencer.drain(NEVER);
+    await leader.ended;
+    const held = "select from sequencer_leases where scope = $1 and term = 1 and holder is not null";
+    expect(await sql(database.url, held, scope)).to.deep.equal([]);
+    await becomes(standby, "leader");
+    expect(standby.sequencer.state?.engine.open).to.nested.include({ "header.number": place.batch, transactions: 1 });
+  });
+
+  for (const log of ["files", "PostgreSQL"]) {
+    const alone = async (): Promise<Running> => {
+      const running = log === "files" ? await launch(chain, newDirectory(), SLOW) : await node(SLOW);
+      started.push(running);
+      await until(() => running.sequencer.progress.posted > 0n && running.sequencer.state !== undefined);
+      return running;
+    };
+
+    it(`seals and posts its open batch when it is drained without a standby, with a log in ${log}`, async () => {
+      const running = await alone();
+      await receiptOf(running, payment(0n));
+      await running.sequencer.drain(NEVER);
+      await running.ended;
+      expect(chain.latest.sealed?.transactions).to.equal(1);
+    });
+
+    it(`stops serving while it drains, and gives up if posting takes too long, with a log in ${log}`, async () => {
+      const [running, late] = [await alone(), new AbortController()];
+      const { place } = await receiptOf(running, payment(0n));
+      chain.post = () => Promise.reject(retriableError("no endpoint responds"));
+      const draining = running.sequencer.drain(late.signal);
+      await until(() => running.sequencer.progress.sealed >= place.batch);
+      expect(running.sequencer.state).to.equal(undefined);
+      late.abort();
+      await draining;
+      expect(running.events).to.deep.include({ kind: "left_unposted", unposted: 1 });
+    });
+  }
+
+  it("answers with 503 if a write to files fails, and leaves no resubmission waiting [SEQ-11]", async () => {
+    const running = await launch(chain, newDirectory(), SLOW);
+    started.push(running);
+    await until(() => running.sequencer.progress.posted > 0n);
+    const { durable } = WriteAheadLog.prototype;
+    WriteAheadLog.prototype.durable = () => Promise.reject(new RelayerError("LOG_FAILED", "The disk is full."));
+    const submit = () => running.sequencer.intake.submit(SOURCE, [payment(0n)]);
+    const status = await statusOf(submit()).finally(() => (WriteAheadLog.prototype.durable = durable));
+    expect([status, running.sequencer.state]).to.deep.equal([503, undefined]);
+    expect(await submit()).to.have.nested.property("[0].rejected.code", "BUSY");
+  });
+
+  describe("with a table whose turns last a minute", () => {
+    let scene: SequencerScene;
+    let session: number;
+    let leaseClock: PausableClock;
+
+    const timeOut = (): Promise<string> => scene.submit(encodeTransaction({ kind: "SessionTimeout", session }));
+
+    /** Starts the table after the grace period of the sequencer's own start. */
+    async function begin(options: StartOptions = {}): Promise<void> {
+      leaseClock = new PausableClock();
+      scene = await SequencerScene.open(2, { logs: new PostgresLogStore(database.url, scope, leaseClock), ...options });
+      started.push(scene);
+      await scene.pass(70);
+      session = await scene.table(0, 1, { moveSeconds: 60, lifeSeconds: 6_000 });
+    }
+
+    it("gives the player another turn after a lapse of the lease, however short [SEQ-8]", async () => {
+      await begin();
+      await scene.pass(58);
+      const reports = reportsOf(scene.running).length;
+      leaseClock.aheadMs += 5_000;
+      await until(() =>
+        reportsOf(scene.running)
+          .slice(reports)
+          .some(({ role }) => role === "recovering"),
+      );
+      await becomes(scene.running, "leader");
+      await scene.pass(50);
+      expect(await timeOut()).to.equal("WRONG_TIME");
+      await scene.pass(30);
+      await scene.reaches(session, { kind: "FinishedSession" });
+    });
+
+    it("times nobody out after a commit has taken 64 seconds [SEQ-8]", async () => {
+      await begin({ stallMs: STALL_MS });
+      const { moved } = await whileStalled(async () => {
+        const moving = scene.move(0, session);
+        await until(async () => (await sql(database.url, "select from pg_locks where not granted")).length > 0);
+        await scene.pass(64);
+        expect(scene.running.sequencer.probed(true)).to.equal("stalled");
+        return { moved: moving };
+      });
+      expect(await moved).to.equal("taken");
+      await scene.posted();
+      await scene.pass(10);
+      expect(await timeOut()).to.equal("WRONG_TIME");
+    });
+  });
+});
