@@ -187,7 +187,7 @@ export class Intake {
       const read = this.read(bytes);
       if (read instanceof Uint8Array) return malformed(read);
       const why = this.deps.closed();
-      if (why !== undefined) return { hash: read.hash, rejected: why };
+      if (why !== undefined) return this.turnAway(read, why);
       return this.admit({ ...read, source, guess: undefined });
     });
   }
@@ -207,7 +207,7 @@ export class Intake {
     const why = closed();
     if (state === undefined || why !== undefined || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
       return read.map(async (each) =>
-        each instanceof Uint8Array ? malformed(each) : { hash: each.hash, rejected: why ?? rejected("BUSY") },
+        each instanceof Uint8Array ? malformed(each) : this.turnAway(each, why ?? rejected("BUSY")),
       );
     }
     this.checking += transactions.length;
@@ -258,6 +258,12 @@ export class Intake {
     const receipt = this.deps.receiptOf(hash);
     if (receipt !== undefined && receipt.dropped === undefined) return Promise.resolve({ hash, receipt });
     return this.underway.get(hashKey(hash));
+  }
+
+  /** Rejects a transaction without looking at it, unless it is a resubmission of one that was accepted. */
+  private async turnAway({ signed, hash }: Prepared, why: RejectedTransaction): Promise<SubmissionResult> {
+    const receipt = signed.signature && this.deps.receiptOf(hash);
+    return receipt === undefined || receipt.dropped !== undefined ? { hash, rejected: why } : { hash, receipt };
   }
 
   private admit(checked: Checked): Promise<SubmissionResult> {

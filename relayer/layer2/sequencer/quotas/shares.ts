@@ -3,6 +3,7 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
 import { Mutex } from "../../../../sdk/mutex";
 import type { StakeSource } from "../sequencerPorts";
+import type { Lent, LoanStore } from "../storage/loanStore";
 import { STAKED_CLOCK, type Quota } from "./quotas";
 
 /**
@@ -12,29 +13,6 @@ import { STAKED_CLOCK, type Quota } from "./quotas";
 const [MAX_OF_PARTY, MAX_LOANS] = [16, 10_000];
 const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;
-
-/** A stored quota delegation (`Loan`). */
-export interface Lent {
-  /**
-   * The delegation's name in its store. It is derived from the terms, so submitting the same signed delegation twice has no
-   * effect.
-   */
-  readonly name: string;
-  readonly lender: string;
-  /** The recipient: an owner's address, or `game-` followed by a game ID. */
-  readonly to: string;
-  readonly shareBps: number;
-  readonly until: number;
-  /** The delegated fraction of all staked COS at the time the delegation was made. */
-  readonly size: number;
-}
-
-/** Durable storage for quota delegations. Only the leader may change it. */
-export interface LoanStore {
-  all(): Promise<readonly Lent[]>;
-  put(loan: Lent): Promise<void>;
-  remove(loan: Lent): Promise<void>;
-}
 
 /**
  * Computes transaction quotas from staked COS. An owner has the quota of its own stake, minus what it has delegated to

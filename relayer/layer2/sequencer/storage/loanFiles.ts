@@ -1,6 +1,6 @@
 import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Lent, LoanStore } from "../quotas/shares";
+import type { Lent, LoanStore } from "./loanStore";
 
 /** Stores each quota delegation in its own file in `directory`. */
 export const loanFiles = (directory: string): LoanStore => ({

@@ -1,4 +1,4 @@
-import type { LoanStore } from "../quotas/shares";
+import type { LoanStore } from "./loanStore";
 
 /** Identifies a rollup in a log. `rollup` is the contract's address, in lowercase. */
 export const logScope = (chainId: bigint, rollup: string): string => `${chainId}:${rollup}`;

@@ -203,6 +203,18 @@ describeOnBothLogs("sequencer", () => {
     expect(balance(running, 1)).to.equal(1_000_005n);
   });
 
+  it("answers a resubmission with its receipt even while it accepts nothing new [SEQ-11]", async () => {
+    await funded({ maxUnposted: 2, send: false });
+    const { sequencer } = running;
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n } as const;
+    await until(() => sequencer.unposted === 1);
+    const [first] = await sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
+    await until(() => sequencer.unposted === 2);
+    const [again, next] = await sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n), signed(transfer, 0, 1n)]);
+    expect(again).to.deep.equal(first).and.to.have.property("receipt");
+    expect(next).to.have.nested.property("rejected.code", "BUSY");
+  });
+
   it("lets a session key do what it was granted for, until it expires", async () => {
     await funded();
     const { intake } = running.sequencer;

@@ -1,7 +1,7 @@
 import type { Clock } from "../../../../../runtime/ports";
 import { migrate } from "../../../../../runtime/sql/migrate";
 import { openPostgres } from "../../../../../runtime/sql/postgres";
-import type { Lent } from "../../quotas/shares";
+import type { Lent } from "../loanStore";
 import type { FinishLog, LogListener, LogSession, LogStore, SequencerLog } from "../logPort";
 import { Lease } from "./lease";
 import { LogDatabase } from "./logDatabase";

@@ -62,7 +62,7 @@ describe("what the sequencer shows of its state", () => {
       return leaves[at];
     };
     index = new OwnerIndex(leaf);
-    index.rebuild(leaves.length);
+    Array.from(index.rebuild(leaves.length));
     decoded = 0;
     api = fastify();
     registerErrorHandlers(api, { error: () => undefined });
