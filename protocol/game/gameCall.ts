@@ -91,6 +91,7 @@ export function readOutcome(returnData: Uint8Array, players: bigint): Outcome | 
 
 function word(bytes: Uint8Array, offset: number): bigint {
   let value = 0n;
-  for (const byte of bytes.subarray(offset, offset + 32)) value = (value << 8n) | BigInt(byte);
+  // Most words are small, and their leading zeros need no bigint arithmetic.
+  for (const byte of bytes.subarray(offset, offset + 32)) if (byte || value) value = (value << 8n) | BigInt(byte);
   return value;
 }

@@ -26,6 +26,13 @@ export class LeafStore {
     return length === LONG ? this.long.read(index) : page.subarray(start + 1, start + 1 + length);
   }
 
+  /** Returns the same as `get`, but the result stays valid after later calls to `set`. Do not modify it. */
+  keep(index: number): Uint8Array | undefined {
+    const bytes = this.get(index);
+    // A long leaf needs no copy, because `set` replaces its page instead of editing it.
+    return bytes !== undefined && bytes.length < SLOT_BYTES ? bytes.slice() : bytes;
+  }
+
   /**
    * Writes a leaf.
    * @param bytes The encoded leaf, or undefined to clear the leaf.

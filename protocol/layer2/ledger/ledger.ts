@@ -80,9 +80,9 @@ export class Ledger implements LedgerView {
     return leaf;
   }
 
-  /** Committed bytes of a leaf; undefined if empty. */
+  /** Returns the committed bytes of a leaf, which must not be modified, or undefined if the leaf is empty. */
   bytes(index: number): Uint8Array | undefined {
-    return this.leaves.get(index)?.slice();
+    return this.leaves.keep(index);
   }
 
   /** Returns the last committed value of a leaf, without adding the leaf to the witness. */
@@ -119,7 +119,7 @@ export class Ledger implements LedgerView {
   commit(queue: bigint): Undo {
     const before = new Map<number, Uint8Array | undefined>();
     for (const index of this.changed) {
-      before.set(index, this.leaves.get(index)?.slice());
+      before.set(index, this.leaves.keep(index));
       const leaf = this.touched.get(index);
       this.write(index, leaf === undefined ? undefined : encodeLeaf(leaf));
     }
@@ -152,6 +152,11 @@ export class Ledger implements LedgerView {
     const root = this.tree.root();
     const header = { root, nextLeaf: this.committedNext, queue: this.position, gas: this.committedGas };
     return { ...header, hash: stateHash(this.crypto, header) };
+  }
+
+  /** Does a small part of the hashing that `state` would otherwise do. Returns false if nothing was left to do. */
+  hashSome(): boolean {
+    return this.tree.hashSome();
   }
 
   /** Returns the Merkle proof of a committed leaf, with the sibling hashes ordered from the leaf up to the root. */

@@ -12,6 +12,9 @@ const LEVELS_IN_PAGE = 6;
 /** The number of page sets (separate `Pages` stores) that a `LedgerTree` needs. */
 export const TREE_PAGE_SETS = Math.ceil((TREE_DEPTH + 1) / LEVELS_IN_PAGE);
 
+/** The number of nodes that `hashSome` hashes, which takes a few microseconds. */
+const NODES_IN_STEP = 4;
+
 type Hash = (bytes: Uint8Array) => Uint8Array;
 
 /** The node hashes of one level of the tree. A hash that was never written reads as zero. */
@@ -70,11 +73,13 @@ export type Multiproof = readonly Uint8Array[];
 /**
  * The sparse Merkle tree over the leaf hashes of the layer 2 state. Leaves are allocated from index 0 upward, so the
  * hashes of each level are stored contiguously. A node is zero if both of its children are zero. Hashing is deferred
- * until `root` is called, which rehashes each changed node once.
+ * until `root` or `hashSome` is called, so each changed node is rehashed once.
  */
 export class LedgerTree {
   private readonly levels: readonly Level[];
   private changed = new Set<number>();
+  /** The rehashing that `hashSome` has begun but not finished. */
+  private rehashing: Iterator<void> | undefined;
 
   /** @param open Opens one of the `TREE_PAGE_SETS` sets of pages. */
   constructor(
@@ -98,6 +103,20 @@ export class LedgerTree {
   }
 
   root(): Uint8Array {
+    while (this.hashSome());
+    return (this.levels[TREE_DEPTH] as Level).get(0).slice();
+  }
+
+  /** Does a small part of the hashing that `root` would otherwise do. Returns false if nothing was left to do. */
+  hashSome(): boolean {
+    if (this.rehashing === undefined && this.changed.size === 0) return false;
+    this.rehashing ??= this.rehash();
+    if (this.rehashing.next().done === true) this.rehashing = undefined;
+    return true;
+  }
+
+  private *rehash(): Generator<void> {
+    let hashed = 0;
     const nodes = Uint32Array.from(this.changed).sort();
     let count = nodes.length;
     this.changed = new Set();
@@ -111,10 +130,10 @@ export class LedgerTree {
         if (parents > 0 && nodes[parents - 1] === parent) continue;
         above.set(parent, this.node(level.pair(2 * parent)));
         nodes[parents++] = parent;
+        if (++hashed % NODES_IN_STEP === 0) yield;
       }
       count = parents;
     }
-    return (this.levels[TREE_DEPTH] as Level).get(0).slice();
   }
 
   /**

@@ -8,6 +8,7 @@ import { QueueReader, type L1QueuePeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "../contract/rollupView";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { sharedExecutors, type SharedExecutors } from "./sharedExecutors";
+import { CodeCache } from "./codeCache";
 import { StoredRules } from "./storedRules";
 
 /** A rollup's constants, with the transaction digest calculator for its EIP-712 domain. */
@@ -36,6 +37,7 @@ export class RollupReaders {
     readonly reader: ChainReader & StateReader & BodyReader;
     readonly store: Pick<Layer2Store, "rollup">;
     readonly crypto: LedgerCrypto;
+    readonly directory?: string;
     readonly peers: () => readonly L1QueuePeer[];
   }) {
     const { rollup, reader, store, peers, startBlock } = deps;
@@ -43,7 +45,7 @@ export class RollupReaders {
     this.reader = reader;
     this.view = new RollupView(rollup.rollup, reader);
     this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
-    this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) });
+    this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) }, new CodeCache(deps.directory));
     this.rules = sharedExecutors(new RulesBookExecutor(this.codes));
   }
 

@@ -1,5 +1,4 @@
 import { hexlify } from "ethers";
-import { LRUCache } from "lru-cache";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { hexToBytes } from "../../../protocol/hex";
 import { decodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
@@ -12,9 +11,8 @@ import type { Layer2Store } from "../layer2Store";
 import type { RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { CodeCache } from "./codeCache";
 
-/** The maximum number of rules contracts whose bytecode is cached in memory, which takes at most 50 MB. */
-const CACHED = 2_048;
 /** The maximum number of concurrent RPC requests for the bytecode of rules contracts. */
 const CONCURRENT = 16;
 const LEAVES_IN_TURN = 1_024;
@@ -27,13 +25,13 @@ const LEAVES_IN_TURN = 1_024;
  * cover the time of an RPC request.
  */
 export class StoredRules implements RulesSource {
-  private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED });
   private evm: Promise<RulesEvm> | undefined;
 
   constructor(
     private readonly rollup: RollupTarget,
-    private readonly store: Pick<Layer2Store, "rollup">,
+    private readonly store: { readonly rollup: Pick<Layer2Store["rollup"], "code" | "keepCode"> },
     private readonly chain: CodeSource,
+    private readonly codes = new CodeCache(),
   ) {}
 
   /** Fetches and stores the rules bytecode for each `ListGame` entry among these L1 queue entries. */

@@ -10,18 +10,11 @@ import { TimeSlices } from "../../../runtime/async/timeSlices";
 import { damagedState } from "./damagedState";
 import { redoBatch, undoBatch, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
-import { KnownSigners } from "../signatures/knownSigners";
 import { encodeChanges } from "./leafChanges";
 import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
-import { runSegment, type EntryBytes } from "./segmentRun";
-import { SignersAhead } from "../signatures/signersAhead";
-import type { SignatureRecovery } from "../signatures/signatureBatch";
+import { runSegment, type EntryBytes, type SegmentRun } from "./segmentRun";
+import type { ParallelRecovery } from "../signatures/recoveryThread";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
-
-/** The number of segments whose signers are recovered together as one group. */
-const IN_GROUP = 4;
-/** The number of later groups of segments whose signers are recovered while the current group is executed. */
-const GROUPS_AHEAD = 3;
 
 /** A batch with its data. */
 export interface PostedBatch extends KnownBatch {
@@ -71,7 +64,7 @@ const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${l
  */
 export class Replica {
   private readonly slices = new TimeSlices();
-  private readonly signers: KnownSigners;
+  private readonly crypto: LedgerCrypto;
   private readonly rules: RulesExecutor;
 
   constructor(
@@ -82,8 +75,8 @@ export class Replica {
       readonly crypto: LedgerCrypto;
       readonly digests: TransactionDigests;
       readonly rules: RulesExecutor;
-      /** Recovers transaction signers in worker threads. If absent, they are recovered during execution. */
-      readonly recovery?: SignatureRecovery | undefined;
+      /** Recovers transaction signers in another thread. If absent, they are recovered in the current thread. */
+      readonly recovery?: ParallelRecovery | undefined;
     },
     /**
      * The journal of executed batches. `ledger` holds the state of its last batch, and `settled` holds the state of its
@@ -91,7 +84,11 @@ export class Replica {
      */
     private readonly journal: Journal,
   ) {
-    this.signers = new KnownSigners(deps.crypto);
+    const { crypto, recovery, ledger } = deps;
+    const hashSome = (): boolean => ledger.hashSome();
+    this.crypto = recovery
+      ? { keccak256: crypto.keccak256, recover: (digest, signature) => recovery.recover(digest, signature, hashSome) }
+      : crypto;
     this.rules = {
       execute: async (call) => {
         const result = await deps.rules.execute(call);
@@ -154,32 +151,33 @@ export class Replica {
       return entry;
     };
     const context = this.contextOf(batch, inputs.movesHalt);
+    const execute = async (segment: number): Promise<SegmentRun | undefined> => {
+      const body = posted.segments[segment]?.body;
+      await this.slices.next();
+      return body && runSegment(this.ledger, body, entryAt, context, this.rules);
+    };
     const undos: Undo[] = [];
     const results: SegmentResult[] = [];
-    const signersOf = this.recoverAhead(posted.segments);
     try {
-      for (const [segment, { body, claimed }] of posted.segments.entries()) {
-        await signersOf(segment);
-        await this.slices.next();
-        const before = headerOf(this.ledger);
-        const run = await runSegment(this.ledger, body, entryAt, context, this.rules);
+      let run = await execute(0);
+      for (let segment = 0; run !== undefined; segment++) {
         undos.push(this.ledger.commit(run.queue));
-        if (same(this.ledger.state().hash, claimed)) {
-          results.push(run);
-          continue;
+        results.push(run);
+        // Execute the next segment before checking this one, so that this one's root is hashed while the next one's
+        // signers are recovered. A failure of the next segment matters only if this one is valid.
+        const next = execute(segment + 1);
+        await Promise.allSettled([next]);
+        if (!same(this.ledger.state().hash, (posted.segments[segment] as PostedSegment).claimed)) {
+          // The witness must prove the state before the segment, so revert the segment and execute it again.
+          this.ledger.revert(undos.pop() as Undo);
+          const before = headerOf(this.ledger);
+          const entries = (await execute(segment))?.read ?? [];
+          const witness = { ...this.ledger.witness(), entries };
+          this.requireGenuine(witness, before);
+          this.takeBack(undos);
+          return { kind: "invalid", proof: { batch: posted, parent: parent.batch, segment, before, witness } };
         }
-        // The witness must prove the state before the segment, so revert the segment and execute it again.
-        this.ledger.revert(undos.pop() as Undo);
-        this.ledger.state();
-        const again = await runSegment(this.ledger, body, entryAt, context, this.rules);
-        const witness = this.ledger.witness();
-        this.requireGenuine(witness, before);
-        const proof = {
-          ...{ batch: posted, parent: parent.batch, segment, before },
-          witness: { ...witness, entries: again.read },
-        };
-        this.takeBack(undos);
-        return { kind: "invalid", proof };
+        run = await next;
       }
     } catch (error) {
       this.takeBack(undos);
@@ -249,28 +247,6 @@ export class Replica {
     return { batch, hash, index, leaf, siblings: ledger.prove(index) };
   }
 
-  /**
-   * Recovers transaction signers in worker threads, a few segments ahead of execution.
-   * @returns A function that waits until a segment's signers are available. Call it for each segment in order.
-   */
-  private recoverAhead(segments: readonly PostedSegment[]): (segment: number) => Promise<void> {
-    const { digests, recovery } = this.deps;
-    if (recovery === undefined) return async () => undefined;
-    const ahead = new SignersAhead(this.ledger, digests, recovery, this.signers);
-    const asked: Promise<void>[] = [];
-    const askNext = (): void => {
-      const bodies = segments.slice(asked.length * IN_GROUP, (asked.length + 1) * IN_GROUP).map(({ body }) => body);
-      // Ignore failures, because execution recovers any missing signers itself.
-      asked.push(ahead.ask(bodies).catch(() => undefined));
-    };
-    return async (segment) => {
-      if (segment % IN_GROUP !== 0) return;
-      const group = segment / IN_GROUP;
-      while (asked.length <= group + GROUPS_AHEAD && asked.length * IN_GROUP < segments.length) askNext();
-      await asked[group];
-    };
-  }
-
   private *from(number: bigint): Generator<KnownBatch> {
     for (let found = this.batch(number); found !== undefined; found = this.batch(++number)) yield found;
   }
@@ -290,7 +266,7 @@ export class Replica {
 
   private contextOf(batch: Batch, movesHalt: Halt): BatchContext {
     const { time, queueTime, state } = batch;
-    return { time, queueTime, queueTo: state.queue, movesHalt, digests: this.deps.digests, crypto: this.signers };
+    return { time, queueTime, queueTo: state.queue, movesHalt, digests: this.deps.digests, crypto: this.crypto };
   }
 
   private takeBack(undos: readonly Undo[]): void {

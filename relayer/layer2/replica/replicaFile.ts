@@ -16,7 +16,7 @@ const SAVE_EVERY_MS = 60_000;
 /**
  * Limits the share of time spent on saving. The next save waits at least this many times as long as the last one took.
  */
-const SHARE_OF_SAVING = 20;
+export const SHARE_OF_SAVING = 20;
 /** The number of batches that are cached in memory, without their leaf changes. */
 const BATCHES_IN_MEMORY = 1_024;
 /** The number of the first page set that holds the final state. The sets before it hold the latest state. */

@@ -1,4 +1,5 @@
 import type { KnownSigners } from "./knownSigners";
+import type { ParallelRecovery } from "./recoveryThread";
 import type { SignatureRecovery } from "./signatureBatch";
 
 /**
@@ -7,8 +8,9 @@ import type { SignatureRecovery } from "./signatureBatch";
  */
 export function sharedRecovery(
   recovery: SignatureRecovery,
+  parallel: ParallelRecovery,
   memory: KnownSigners,
-): { readonly ofSequencer: SignatureRecovery; readonly ofFollower: SignatureRecovery } {
+): { readonly ofSequencer: SignatureRecovery; readonly ofFollower: ParallelRecovery } {
   return {
     ofSequencer: {
       recover: async (items) => {
@@ -20,11 +22,9 @@ export function sharedRecovery(
       },
     },
     ofFollower: {
-      recover: async (items) => {
-        const known = items.map((item) => memory.take(item.digest, item.signature));
-        const others = await recovery.recover(items.filter((_, i) => known[i] === undefined));
-        let next = 0;
-        return known.map((found) => (found === undefined ? others[next++] : found.address));
+      recover: (digest, signature, meanwhile) => {
+        const known = memory.take(digest, signature);
+        return known === undefined ? parallel.recover(digest, signature, meanwhile) : known.address;
       },
     },
   };

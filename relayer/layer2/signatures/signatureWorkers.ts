@@ -13,8 +13,9 @@ const ITEMS_IN_MESSAGE = 128;
 export class SignatureWorkers {
   private constructor(private readonly threads: readonly JobThread<SignatureJobs>[]) {}
 
+  /** @param threads The number of threads. A process that never calls `recover` can pass 0. */
   static start(threads = availableParallelism()): SignatureWorkers {
-    if (!Number.isInteger(threads) || threads < 1) throw new RangeError(`${threads} threads`);
+    if (!Number.isInteger(threads) || threads < 0) throw new RangeError(`${threads} threads`);
     const started = Array.from(
       { length: threads },
       () => new JobThread<SignatureJobs>(require.resolve("./signatureThread")),

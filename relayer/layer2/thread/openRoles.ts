@@ -7,6 +7,7 @@ import { createLedgerCrypto } from "../signatures/ledgerCrypto";
 import { NodePeer } from "../peers/nodePeer";
 import { ReplicaFile } from "../replica/replicaFile";
 import { RollupRunner } from "../runFollower";
+import { RecoveryThread } from "../signatures/recoveryThread";
 import { sharedRecovery } from "../signatures/sharedRecovery";
 import { SignatureWorkers } from "../signatures/signatureWorkers";
 import { snapshotFilesOf } from "../follower/snapshots/snapshotFiles";
@@ -50,10 +51,11 @@ export async function openRoles(
     provesFinal: roles.sequencer || snapshots !== undefined,
   });
   const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
-  const workers = SignatureWorkers.start(config.sequencer?.threads ?? 1);
-  const { ofSequencer, ofFollower } = sharedRecovery(workers, new KnownSigners(crypto));
+  const workers = SignatureWorkers.start(config.sequencer?.threads ?? 0);
+  const parallel = new RecoveryThread(crypto);
+  const { ofSequencer, ofFollower } = sharedRecovery(workers, parallel, new KnownSigners(crypto));
   const runner = new RollupRunner({
-    ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
+    ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto, directory },
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
     peersListed: (until) => peers.listed(until),
@@ -82,7 +84,7 @@ export async function openRoles(
     close: async () => {
       closing.abort();
       await Promise.allSettled(parts);
-      await Promise.all([blobProver.close(), workers.close()]);
+      await Promise.all([blobProver.close(), workers.close(), parallel.close()]);
       await storage.close();
     },
   };

@@ -79,7 +79,7 @@ const LIFE_SECONDS = 7_000_003;
  * Code of rules that hashes 8 KB until only 2,000 gas are left, then gives the worst or longest possible answer.
  * `again: keccak256(0, 8192); GAS > 2000 → again`, and an answer from memory.
  */
-const BURN = "5b6120005f20505a6107d0105f57";
+export const BURN = "5b6120005f20505a6107d0105f57";
 /** 1,088 zero bytes: not a valid encoding. */
 const GARBAGE_RULES = `0x${BURN}6104405ff3`;
 /** A state of 1,024 bytes. */
@@ -115,21 +115,19 @@ function resultOf({ rules, call }: RulesCall): RulesResult {
 type Rules = keyof typeof HEAVY_RULES;
 
 /** Signs for every account, as its owner or as its last key. */
-const SIGNER = player(0);
+export const SIGNER = player(0);
 const GUESTS = Uint8Array.from(Array.from({ length: PLAYERS - 1 }, () => [...SIGNER.address]).flat());
 
-/** Creates parts, each with its own leaves. */
-class Maker {
-  readonly tree: FullTree;
+/** Creates parts, each with its own leaves, which it plants in `tree`. */
+export class Maker {
   private readonly seen = { committedLeaf: (index: number) => this.tree.peek(index) };
 
   constructor(
     private readonly random: Random,
-    private readonly domain: typeof DOMAIN,
+    private readonly tree: Pick<FullTree, "plant" | "peek"> = new FullTree(random),
+    private readonly domain = DOMAIN,
     private readonly long: readonly string[] = [],
-  ) {
-    this.tree = new FullTree(random);
-  }
+  ) {}
 
   /** An account with four keys, of which only the last is valid: a search for the signer reads them all. */
   private account(owner = SIGNER.address): number {
@@ -262,13 +260,18 @@ class Maker {
     GiveSeat: () => ({ session: this.session(RUNNING, "state").index, player: PLAYERS - 1, slot: MAX_KEYS }),
   };
 
-  /** The heaviest transaction of a kind with its signature; each field in `long` names a running session. */
-  signed(kind: TransactionKind): Uint8Array {
+  /** The heaviest transaction of a kind; each field in `long` names a running session. */
+  transaction(kind: TransactionKind): Transaction {
     const { signed } = TRANSACTIONS[kind];
     const fields = this.heaviest[kind]();
     const misnamed = this.long.filter((name) => name in fields).map((name) => [name, this.longLeaf()] as const);
     const signerSlot = signed && !OWNERS_KINDS.includes(kind) ? MAX_KEYS : 0;
-    const transaction = { kind, signerSlot, ...fields, ...Object.fromEntries(misnamed) } as Transaction;
+    return { kind, signerSlot, ...fields, ...Object.fromEntries(misnamed) } as Transaction;
+  }
+
+  /** The heaviest transaction of a kind, encoded with its signature. */
+  signed(kind: TransactionKind): Uint8Array {
+    const [{ signed }, transaction] = [TRANSACTIONS[kind], this.transaction(kind)];
     const signature = signed ? sign(SIGNER.key, transaction, LONG, this.seen, this.domain) : undefined;
     return encodeSigned({ transaction, signature });
   }
@@ -346,7 +349,7 @@ const isTransaction = (part: Part): part is TransactionKind => part in TRANSACTI
 /** Charged meter of a part. */
 export function meterOfPart(part: Part): number {
   if (isTransaction(part)) return METER[part];
-  return meterOf(decodeL1QueueEntry(new Maker(new Random(1), DOMAIN).entry(part)) as L1QueueEntry);
+  return meterOf(decodeL1QueueEntry(new Maker(new Random(1)).entry(part)) as L1QueueEntry);
 }
 
 /**
@@ -361,13 +364,14 @@ export function heavySegment(
   free?: number,
   long: readonly string[] = [],
 ): HeavySegment {
-  const maker = new Maker(new Random(seed), domain, long);
-  if (free !== undefined) maker.tree.nextLeaf = TREE_CAPACITY - free;
+  const random = new Random(seed);
+  const tree = new FullTree(random);
+  const maker = new Maker(random, tree, domain, long);
+  if (free !== undefined) tree.nextLeaf = TREE_CAPACITY - free;
   const entries = parts.flatMap((part) => (isTransaction(part) ? [] : [maker.entry(part)]));
   const transactions = parts.flatMap((part) => (isTransaction(part) ? [maker.signed(part)] : []));
   const placed = transactions.map((signed) => (long.includes("at") ? placedAt(maker.longLeaf(), signed) : signed));
   const body = Uint8Array.from([entries.length, ...placed.flatMap((signed) => [...signed])]);
-  const { tree } = maker;
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });

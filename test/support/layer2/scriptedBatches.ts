@@ -13,7 +13,7 @@ import type { KnownBatch } from "../../../relayer/layer2/replica/knownBatch";
 import { Replica, type BatchInputs, type PostedBatch } from "../../../relayer/layer2/replica/replica";
 import type { Ledgers } from "../../../relayer/layer2/replica/replicaStorage";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
-import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
+import type { ParallelRecovery } from "../../../relayer/layer2/signatures/recoveryThread";
 import { TIME, digests, player, run, segmentOf, sign } from "./ledger";
 import { Random } from "../random";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
@@ -62,7 +62,7 @@ export class ScriptedBatches {
   }
 
   /** A replica that executes these batches. */
-  replica(ledgers: Ledgers, journal: Journal, recovery?: SignatureRecovery): Replica {
+  replica(ledgers: Ledgers, journal: Journal, recovery?: ParallelRecovery): Replica {
     const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
     return new Replica({ ...ledgers, crypto: this.crypto, digests, rules, recovery }, journal);
   }

@@ -73,7 +73,6 @@ export async function startLayer2(
     store,
     clock,
     blobProver: new KzgThreads(1),
-    recovery,
     emit: () => undefined,
     peers: () => [],
   };
@@ -84,7 +83,7 @@ export async function startLayer2(
   });
   const config = { ...configOf(data.log), staking: (await cosStaking?.getAddress())?.toLowerCase() };
   const sequencer = await assembleSequencer(
-    { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner },
+    { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner, recovery },
     end.signal,
   );
   const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);

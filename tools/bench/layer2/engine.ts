@@ -5,9 +5,9 @@ import type { BatchContext } from "../../../protocol/layer2/transition/authority
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { runSegment } from "../../../relayer/layer2/replica/segmentRun";
-import { SignersAhead } from "../../../relayer/layer2/signatures/signersAhead";
 import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
 import { MOVES_IN_SEGMENT, makeMoves } from "./moves";
+import { SignersAhead } from "./signersAhead";
 import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, commit, execute, type Load } from "./transfers";
 
 /**

@@ -5,29 +5,25 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { getBytes, hexlify } from "ethers";
-import { LIVE_RATES } from "../../../deploy/parameters/layer2";
 import { batchHash, type PostedSegment } from "../../../protocol/layer2/batch";
 import { systemClock } from "../../../runtime/systemClock";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { Replica, type PostedBatch } from "../../../relayer/layer2/replica/replica";
 import { ReplicaFile } from "../../../relayer/layer2/replica/replicaFile";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
-import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
-import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
+import { RecoveryThread } from "../../../relayer/layer2/signatures/recoveryThread";
 import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments, execute } from "./transfers";
 
 /**
- * Measures a follower that stores its state in a file, over ten challenge periods. Each period has as many transfers as
- * the batch rate limit allows on a live network. One process writes the batches, and another one re-executes them.
+ * Measures a follower that stores its state in a file, over ten challenge periods of more than 100,000 transfers each.
+ * One process writes the batches, and another one re-executes them.
  */
 const ACCOUNTS = 1_000_000;
 const SENDERS = 2_000;
 const WINDOWS = 10;
-const WINDOW_SECONDS = 60;
 /** Number of segments that fit in six blobs. */
 const SEGMENTS = 384;
-const BATCH_MICROS = LIVE_RATES.batchMicros + 6n * LIVE_RATES.blobMicros + BigInt(SEGMENTS) * LIVE_RATES.segmentMicros;
-const BATCHES_IN_WINDOW = Math.ceil((WINDOW_SECONDS * 1e6) / Number(BATCH_MICROS));
+const BATCHES_IN_WINDOW = 19;
 /** Default of `rollup.cacheMegabytes`. */
 const CACHE_BYTES = 512_000_000;
 
@@ -77,20 +73,13 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   });
   const { ledger } = file.clear();
   openAccounts(ledger, owners, ACCOUNTS);
-  const workers = SignatureWorkers.start(1);
-  // A hostile poster makes every predicted nonce wrong, so the worker's recoveries are wasted and execution must repeat
-  // them.
-  let poster: "honest" | "hostile" = "honest";
-  const recovery: SignatureRecovery = {
-    recover: (items) => workers.recover(items).then((found) => (poster === "honest" ? found : fail("in vain"))),
-  };
+  const recovery = new RecoveryThread(crypto);
   const rules = { execute: () => fail("nobody plays here") };
   const replica = new Replica({ ledger, crypto, digests, rules, recovery }, file.begin(batchOf(0n)));
   await replica.save(true);
   const used: number[] = [];
-  const spentMs = { honest: 0, hostile: 0 };
+  let spentMs = 0;
   for (let window = 1; window <= WINDOWS; window++) {
-    poster = window % 2 === 0 ? "hostile" : "honest";
     const began = performance.now();
     for (let count = 0; count < BATCHES_IN_WINDOW; count++) {
       const number = replica.at.batch.number + 1n;
@@ -100,25 +89,21 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
       await replica.save();
     }
     const ms = performance.now() - began;
-    spentMs[poster] += ms;
+    spentMs += ms;
     used.push(memory());
-    console.error(`followed window ${window} (${poster} poster) in ${Math.round(ms)} ms, with ${used.at(-1)} bytes`);
+    console.error(`followed window ${window} in ${Math.round(ms)} ms, with ${used.at(-1)} bytes`);
   }
-  await Promise.all([workers.close(), file.close()]);
-  const segmentsOfEach = (WINDOWS / 2) * BATCHES_IN_WINDOW * SEGMENTS;
+  await Promise.all([recovery.close(), file.close()]);
+  const transfers = WINDOWS * BATCHES_IN_WINDOW * SEGMENTS * IN_SEGMENT;
   const [afterTwo, afterTen] = [used[1] as number, used[WINDOWS - 1] as number];
   return {
-    followerMemory: { accounts: ACCOUNTS, transfers: 2 * segmentsOfEach * IN_SEGMENT, afterTwo, afterTen },
+    followerMemory: { accounts: ACCOUNTS, transfers, afterTwo, afterTen },
     memoryGrowth: Number((afterTen / afterTwo - 1).toFixed(3)),
-    followTps: Math.round((1_000 * segmentsOfEach * IN_SEGMENT) / spentMs.honest),
-    followerSegmentMs: Number((spentMs.hostile / segmentsOfEach).toPrecision(3)),
+    followTps: Math.round((1_000 * transfers) / spentMs),
   };
 }
 
-/**
- * Measures a follower's memory use, its throughput with an honest poster, and its time per segment with a hostile
- * poster.
- */
+/** Measures a follower's memory use and its throughput with ordinary transfers. */
 export async function followers(): Promise<Record<string, unknown>> {
   const folder = mkdtempSync(join(tmpdir(), "follower-"));
   try {

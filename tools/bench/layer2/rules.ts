@@ -96,7 +96,7 @@ function fastestMs(works: readonly (() => void)[]): readonly number[] {
  * take. For comparison, it also reports the rate that KECCAK256 would reach with OpenSSL's native SHA3-256. That hash
  * uses the same permutation, so it shows the best that this machine can do.
  */
-function worstLoop(evm: RulesEvm): Record<string, unknown> {
+function worstLoop(evm: RulesEvm) {
   const names = Object.keys(LOOPS);
   const measured = new Set([...ENDINGS, ...names.map((name) => name.split(" ")[0])]);
   const missing = ADMITTED.filter((name) => !measured.has(name));
@@ -114,13 +114,16 @@ function worstLoop(evm: RulesEvm): Record<string, unknown> {
 }
 
 /**
- * Measures the time to load rules of the maximum code size, by making a first call with no gas. A poster with many
- * games can force this cost on every call.
+ * Measures the first call to rules of the maximum code size. A poster with many games can make every call a first one.
+ * Loading the code takes time even without gas. After that, each block is analyzed when it is first executed, so the
+ * slowest code per gas has blocks of a single JUMPDEST.
  */
-function loadMs(evm: RulesEvm): number {
+function firstCall(evm: RulesEvm): { readonly rulesLoadMs: number; readonly gasPerSecond: number } {
   const code = loopOf("", "JUMPDEST");
-  const [ms] = fastestMs([() => evm.run(code.slice(), new Uint8Array(0), 0)]) as [number];
-  return Number(ms.toPrecision(2));
+  const calls = [0, MAX_CODE_BYTES].map((gas) => () => evm.run(code.slice(), new Uint8Array(0), gas));
+  const [loadMs, callMs] = fastestMs(calls) as [number, number];
+  const gasPerSecond = Math.round((MAX_CODE_BYTES / (callMs - loadMs)) * 1_000);
+  return { rulesLoadMs: Number(loadMs.toPrecision(2)), gasPerSecond };
 }
 
 /** Measures the time of a legal TicTacToe move, including its encoding. */
@@ -142,5 +145,8 @@ async function moveMs(evm: RulesEvm): Promise<number> {
  */
 export async function rulesRates(): Promise<Record<string, unknown>> {
   const evm = await createRulesEvm();
-  return { ...worstLoop(evm), rulesLoadMs: loadMs(evm), rulesMoveMs: await moveMs(evm) };
+  const [worst, { rulesLoadMs, gasPerSecond }] = [worstLoop(evm), firstCall(evm)];
+  const isFirstWorst = gasPerSecond < worst.rulesWorstGasPerSecond;
+  const first = isFirstWorst && { rulesWorst: "JUMPDEST in a first call", rulesWorstGasPerSecond: gasPerSecond };
+  return { ...worst, ...first, rulesLoadMs, rulesMoveMs: await moveMs(evm) };
 }

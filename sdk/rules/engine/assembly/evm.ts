@@ -6,7 +6,7 @@
 // call leaves nothing behind: nobody can tell at which instruction of the block it failed. It would stop being exact with
 // GAS, calls, logs or storage.
 
-import { Op, describeInstructions, isAdmitted, staticGas, wordsLeft, wordsTaken } from "./instructions";
+import { Op, Shape, describeInstructions, shapeOf, staticGas, wordsLeft, wordsTaken } from "./instructions";
 import { keccak256 } from "./keccak";
 import {
   add,
@@ -84,36 +84,60 @@ export function codeAt(slot: i32): usize {
   return CODES + <usize>slot * SLOT_BYTES;
 }
 
-/** Finds the blocks of a slot's code; false if it has an instruction that is not admitted. */
+/**
+ * Finds the jump targets of a slot's code; false if it has an instruction that is not admitted.
+ *
+ * No gas pays for this, so it leaves the rest of the analysis to `measure`. It has no branches that hostile code could
+ * make unpredictable.
+ */
 export function prepare(slot: i32, size: usize): bool {
   const code = codeAt(slot);
   const blocks = code + PADDED_CODE;
   store<u32>(CODE_SIZES + ((<usize>slot) << 2), <u32>size);
   memory.fill(code + size, 0, PADDING);
   memory.fill(blocks, 0, (size + 1) << 3);
-  // The end has a block, too: the STOP of the padding.
-  for (let at: usize = 0; at <= size;) {
-    const first = at;
-    let gas: u32 = 0;
-    let height: i32 = 0;
-    let needed: i32 = 0;
-    let growth: i32 = 0;
-    let op: i32;
-    do {
-      op = load<u8>(code + at);
-      if (!isAdmitted(op)) return false;
-      gas += staticGas(op);
-      needed = max(needed, wordsTaken(op) - height);
-      height += wordsLeft(op) - wordsTaken(op);
-      growth = max(growth, height);
-      at += op >= Op.Push1 && op <= Op.Push32 ? <usize>(op - Op.Push0 + 1) : 1;
-    } while (at <= size && !endsBlock(op) && load<u8>(code + at) != Op.Jumpdest);
-    // No stack has more words, and 16 bits could not hold what 24 kB of code can need.
-    needed = min(needed, <i32>MAX_HEIGHT + 1);
-    // Gas is stored plus 1, so that 0 means that no block begins here.
-    store<u64>(blocks + (first << 3), (<u64>(gas + 1)) | ((<u64>needed) << 32) | ((<u64>growth) << 48));
+  /** Offset of the next instruction. */
+  let next: i32 = 0;
+  let seen: i32 = 0;
+  for (let at: i32 = 0; at < <i32>size; at++) {
+    // All bits are set at an instruction, and none in the data of a PUSH.
+    const mask = (next - at - 1) >> 31;
+    const shape = shapeOf(load<u8>(code + at)) & mask;
+    next += shape & Shape.Length;
+    seen |= shape;
+    // A JUMPDEST's entry becomes 2^32, which is not empty but has no gas yet.
+    store<u8>(blocks + (at << 3), shape >> 7, 4);
   }
-  return true;
+  return (seen & Shape.Forbidden) == 0;
+}
+
+/**
+ * Measures the block that begins at `first`, and stores and returns its entry. It stops as soon as the block needs
+ * more than `limit` gas, so that gas pays for its time. It then stores nothing, and the returned entry fails the call.
+ */
+function measure(code: usize, first: usize, limit: i64): u64 {
+  let at = first;
+  let gas: u32 = 0;
+  let height: i32 = 0;
+  let needed: i32 = 0;
+  let growth: i32 = 0;
+  let op: i32;
+  // The STOP of the padding ends the last block.
+  do {
+    op = load<u8>(code + at);
+    gas += staticGas(op);
+    if (<i64>gas > limit) return <u64>(gas + 1);
+    needed = max(needed, wordsTaken(op) - height);
+    height += wordsLeft(op) - wordsTaken(op);
+    growth = max(growth, height);
+    at += shapeOf(op) & Shape.Length;
+  } while (!endsBlock(op) && load<u8>(code + at) != Op.Jumpdest);
+  // No stack has more words, and 16 bits could not hold what 24 kB of code can need.
+  needed = min(needed, <i32>MAX_HEIGHT + 1);
+  // Gas is stored plus 1, so that 0 means that no block has been measured here.
+  const block = (<u64>(gas + 1)) | ((<u64>needed) << 32) | ((<u64>growth) << 48);
+  store<u64>(code + PADDED_CODE + (first << 3), block);
+  return block;
 }
 
 function endsBlock(op: i32): bool {
@@ -163,7 +187,8 @@ export function run(slot: i32, size: usize, gasLimit: i32): i32 {
   /** Address of the next instruction. */
   let pc = code;
   for (;;) {
-    const block = load<u64>(blocks + ((pc - code) << 3));
+    let block = load<u64>(blocks + ((pc - code) << 3));
+    if (<u32>block == 0) block = measure(code, pc - code, gas);
     gas -= <i64>(block & 0xffffffff) - 1;
     if (gas < 0) return FAILED;
     const height = (<u64>(STACK_END - sp)) >> 5;

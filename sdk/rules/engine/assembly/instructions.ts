@@ -54,19 +54,25 @@ export const enum Op {
   Invalid = 0xfe,
 }
 
-/** Entry of an opcode that is not admitted. No instruction takes so many words. */
-const NOT_ADMITTED: u32 = 255 << 16;
+/** The bits of `shapeOf`. The length of an instruction includes the data of a PUSH. */
+export const enum Shape {
+  Length = 0x3f,
+  Forbidden = 0x40,
+  JumpTarget = 0x80,
+}
 
-/** By opcode: static gas (16 bits), words taken from the stack (8 bits), words put back (8 bits). */
+/** By opcode: one byte each for static gas, shape, words taken from the stack, and words put back. */
 const TABLE: usize = memory.data(256 * 4, 16);
 
 function describe(from: Op, to: Op, gas: u32, taken: u32, left: u32): void {
-  for (let op: i32 = from; op <= to; op++) store<u32>(TABLE + (op << 2), gas | (taken << 16) | (left << 24));
+  // The shape is that of a plain instruction of one byte.
+  const entry = gas | (1 << 8) | (taken << 16) | (left << 24);
+  for (let op: i32 = from; op <= to; op++) store<u32>(TABLE + (op << 2), entry);
 }
 
 /** Fills the table. An instruction's price for memory, words or exponents is added when it runs. */
 export function describeInstructions(): void {
-  for (let op = 0; op < 256; op++) store<u32>(TABLE + (op << 2), NOT_ADMITTED);
+  for (let op = 0; op < 256; op++) store<u32>(TABLE + (op << 2), Shape.Forbidden << 8);
   describe(Op.Stop, Op.Stop, 0, 0, 0);
   describe(Op.Add, Op.Add, 3, 2, 1);
   describe(Op.Mul, Op.Mul, 5, 2, 1);
@@ -103,14 +109,16 @@ export function describeInstructions(): void {
   describe(Op.Return, Op.Return, 0, 2, 0);
   describe(Op.Revert, Op.Revert, 0, 2, 0);
   describe(Op.Invalid, Op.Invalid, 0, 0, 0);
-}
-
-export function isAdmitted(op: i32): bool {
-  return load<u32>(TABLE + (op << 2)) != NOT_ADMITTED;
+  store<u8>(TABLE + (Op.Jumpdest << 2), Shape.JumpTarget | 1, 1);
+  for (let op: i32 = Op.Push1; op <= Op.Push32; op++) store<u8>(TABLE + (op << 2), op - Op.Push0 + 1, 1);
 }
 
 export function staticGas(op: i32): u32 {
-  return load<u16>(TABLE + (op << 2));
+  return load<u8>(TABLE + (op << 2));
+}
+
+export function shapeOf(op: i32): i32 {
+  return load<u8>(TABLE + (op << 2), 1);
 }
 
 export function wordsTaken(op: i32): i32 {

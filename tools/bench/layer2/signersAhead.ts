@@ -4,14 +4,12 @@ import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { readSigned, type TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
-import type { KnownSigners } from "./knownSigners";
-import type { SignatureItem, SignatureRecovery } from "./signatureBatch";
+import type { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
+import type { SignatureItem, SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
 
 /**
- * Recovers the signers of a segment's transactions in worker threads before the segment is executed.
- *
- * Posted data does not include nonces, so they are predicted on the assumption that every transaction is valid. After
- * an invalid transaction the prediction is wrong, and execution recovers the affected signers itself.
+ * Recovers the signers of valid segments in worker threads before the segments are executed. In the engine's benchmark,
+ * this stands in for the sequencer, which recovers signers when it admits transactions.
  */
 export class SignersAhead {
   /** The predicted next nonce for each nonce counter. Counters that are absent use the nonce in the L2 state. */
@@ -35,7 +33,6 @@ export class SignersAhead {
     const reader = new WireReader(body, 1);
     const items: SignatureItem[] = [];
     const leaves = { leaf: (index: number) => this.ledger.committedLeaf(index) };
-    // A body can hold five times this limit, but the excess is neither executed nor charged to the batch rate limit.
     for (let count = 0; count < MAX_IN_SEGMENT; count++) {
       const signed = readSigned(reader);
       if (signed === undefined) break;
