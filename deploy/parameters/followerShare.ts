@@ -11,6 +11,11 @@ const RESULTS = resolve(__dirname, "../../tools/bench/results/layer2.json");
  */
 const MAX_SHARE = 0.5;
 
+/** The share that derived rates aim for. It leaves a tenth of `MAX_SHARE` for the variation between benchmark runs. */
+const TARGET_SHARE = 0.45;
+/** A derived `segmentMicros` is a multiple of this. */
+const SEGMENT_STEP_MICROS = 100;
+
 const cost = z.number().positive();
 const COSTS = z.object({
   followerBatchMs: cost,
@@ -33,6 +38,21 @@ export function followerShares(rates: WorkRates, results: unknown): Readonly<Rec
     segment: (1_000 * costs.followerSegmentMs) / Number(rates.segmentMicros),
     rules: (1e6 * Number(rates.gasPerMicro)) / costs.rulesWorstGasPerSecond,
   };
+}
+
+/**
+ * Derives the rates for segments and for calls to rules from a follower's measured worst cases, rounding to the safe
+ * side. Returns undefined if a measurement is missing.
+ *
+ * The rates for batches and blobs are not derived, because they must also cover the latency of an RPC provider.
+ * @param results The results of `npm run bench -- layer2`.
+ */
+export function derivedRates(results: unknown): { segmentMicros: number; gasPerMicro: number } | undefined {
+  const { data: costs } = COSTS.safeParse(results);
+  if (costs === undefined) return undefined;
+  const steps = Math.ceil((1_000 * costs.followerSegmentMs) / TARGET_SHARE / SEGMENT_STEP_MICROS);
+  const gasPerMicro = Math.floor((TARGET_SHARE * costs.rulesWorstGasPerSecond) / 1e6);
+  return { segmentMicros: steps * SEGMENT_STEP_MICROS, gasPerMicro };
 }
 
 /**

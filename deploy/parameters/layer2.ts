@@ -37,10 +37,10 @@ export interface RollupParameters {
 type Values = Omit<RollupParameters, "sequencer" | "repaid">;
 
 /**
- * The batch rates for a live network. The charge for a segment is raised, because the default is less than twice the
- * benchmarked follower's time and would fail `requireFollowable`.
+ * The batch rates for a live network. `npm run bench -- layer2 segments rules` derives the two that differ from the
+ * defaults. After changing them, run `npm run bench -- tables` and `npm run snapshot -- gas capacity`.
  */
-export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 8_000n };
+export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 8_000n, gasPerMicro: 30n };
 
 const LIVE_ROLLUP: Values = {
   // The bond equals the stake of a core node.

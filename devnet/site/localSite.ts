@@ -31,6 +31,8 @@ export interface LocalSite {
   listening(): Promise<void>;
   /** Resolves when all services report that they are ready. */
   ready(): Promise<void>;
+  /** Returns the process IDs of the running services. */
+  pids(): Promise<readonly number[]>;
   /** Kills a service, and prevents the supervisor from restarting it until `meanwhile` has finished. */
   without(service: string, meanwhile: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
@@ -103,6 +105,7 @@ export async function startLocalSite(
   return {
     ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
     sequencer: `http://127.0.0.1:${options.sitePort}`,
+    pids: async () => Object.values((await report()).services).flatMap(({ pid }) => pid ?? []),
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};
       if (pid === undefined) throw new Error(`${service} does not run`);

@@ -1,4 +1,5 @@
 import { CompiledQuery, type Kysely } from "kysely";
+import { Notifier } from "../../runtime/async/notifier";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
@@ -102,6 +103,9 @@ const marks = (values: readonly unknown[]): string => `(${values.map(() => "?").
  * transaction.
  */
 export class IndexerStore {
+  /** Notified whenever this process has committed a write transaction. */
+  readonly written = new Notifier();
+
   private constructor(
     private readonly engine: SqlEngine,
     private readonly db: Kysely<unknown> = engine.db,
@@ -131,12 +135,14 @@ export class IndexerStore {
   }
 
   /** Runs `step` in a write transaction. Write transactions are serialized across all processes. */
-  write<Result>(step: (store: IndexerStore) => Promise<Result>): Promise<Result> {
-    return this.db.transaction().execute(async (tx) => {
+  async write<Result>(step: (store: IndexerStore) => Promise<Result>): Promise<Result> {
+    const result = await this.db.transaction().execute(async (tx) => {
       const store = new IndexerStore(this.engine, tx);
       if (this.engine.kind === "postgres") await store.query(`select pg_advisory_xact_lock(${ADVISORY_LOCK})`);
       return step(store);
     });
+    this.written.notify();
+    return result;
   }
 
   /** Runs a statement with a `?` for each parameter. */

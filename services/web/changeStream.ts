@@ -2,22 +2,24 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../protocol/api/siteNetwork";
+import { Throttle } from "../../runtime/async/throttle";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { IndexerFeed } from "./indexerFeed";
 import { SequencerFeed } from "./sequencerFeed";
 import type { WebConfig } from "./webConfig";
 
 const TICK_MS = 250;
-/**
- * Number of ticks between two notifications of the indexer's changes, and between two attempts to connect to a service.
- */
+/** Number of ticks between two attempts to connect to a service. */
 const SLOW_TICKS = 4;
 /**
  * Number of ticks between heartbeats. A heartbeat is an empty list, which shows a client that its connection is alive.
  */
 const HEARTBEAT_TICKS = 100;
-/** Time during which changes are batched, so that a burst of changes results in one message per client. */
-const FLUSH_MS = 20;
+/**
+ * The minimum time between two notifications of one topic, by the service that reports the change. A change to a quiet
+ * topic is sent at once. The indexer's interval is longer, because its notifications make clients query its database.
+ */
+const INTERVAL_MS = { sequencer: 20, indexer: 1_000 };
 /** Delay after each message from a client, which limits the rate of its messages. */
 const PAUSE_MS = 100;
 
@@ -53,6 +55,36 @@ export function addChangeStream(
   };
   const settings = { path: CHANGES_PATH, maxBytes: 80 * MAX_TOPICS, proxies };
   const sockets = new SocketServer(app.server, settings, { received, closed: forget });
+  const send = senderTo(sockets, pagesOf);
+  const throttles = {
+    sequencer: new Throttle(INTERVAL_MS.sequencer, send),
+    indexer: new Throttle(INTERVAL_MS.indexer, send),
+  };
+  const tell = (topics: readonly string[], session?: unknown): void => {
+    for (const topic of topics) if (pagesOf.has(topic)) throttles.sequencer.pass(topic, session ? [topic, session] : topic);
+  };
+
+  const events = new IndexerFeed(indexer, pagesOf, (topic) => throttles.indexer.pass(topic, topic));
+  const leaves = new SequencerFeed(sequencer, pagesOf, tell);
+  let ticks = 0;
+  const timer = setInterval(() => {
+    leaves.subscribe();
+    if (++ticks % HEARTBEAT_TICKS === 0) sockets.send([...topicsOf.keys()], "[]");
+    if (ticks % SLOW_TICKS !== 0 || topicsOf.size === 0) return;
+    for (const feed of [events, leaves]) feed.connect();
+    tell(leaves.unfollowedTables());
+  }, TICK_MS).unref();
+  app.addHook("preClose", async () => {
+    clearInterval(timer);
+    for (const part of [sockets, events, leaves, ...Object.values(throttles)]) part.close();
+  });
+}
+
+/**
+ * Returns a function that sends a change to its topic's subscribers. The changes from one turn of the event loop share
+ * one message per client, so a busy server sends fewer and longer messages.
+ */
+function senderTo(sockets: SocketServer, pagesOf: ReadonlyMap<string, ReadonlySet<number>>) {
   const changed = new Map<string, Change>();
   const flush = (): void => {
     const lists = new Map<number, Change[]>();
@@ -61,23 +93,8 @@ export function addChangeStream(
     changed.clear();
     for (const [page, list] of lists) sockets.send([page], JSON.stringify(list));
   };
-  const tell = (topics: readonly string[], session?: unknown): void => {
-    const wasEmpty = changed.size === 0;
-    for (const topic of topics) if (pagesOf.has(topic)) changed.set(topic, session ? [topic, session] : topic);
-    if (wasEmpty && changed.size > 0) setTimeout(flush, FLUSH_MS).unref();
+  return (topic: string, change: Change): void => {
+    if (changed.size === 0) setImmediate(flush);
+    changed.set(topic, change);
   };
-
-  const [events, leaves] = [new IndexerFeed(indexer, pagesOf), new SequencerFeed(sequencer, pagesOf, tell)];
-  let ticks = 0;
-  const timer = setInterval(() => {
-    leaves.subscribe();
-    if (++ticks % HEARTBEAT_TICKS === 0) sockets.send([...topicsOf.keys()], "[]");
-    if (ticks % SLOW_TICKS !== 0 || topicsOf.size === 0) return;
-    for (const feed of [events, leaves]) feed.connect();
-    tell([...events.takeChanges(), ...leaves.unfollowedTables()]);
-  }, TICK_MS).unref();
-  app.addHook("preClose", async () => {
-    clearInterval(timer);
-    for (const part of [sockets, events, leaves]) part.close();
-  });
 }

@@ -11,17 +11,17 @@ const OVERLAP = 67;
 const IDLE_TIMEOUT_MS = 30_000;
 
 /**
- * Follows the indexer's event stream, and collects the subscribed topics (addresses and hashes) that appear in its
+ * Follows the indexer's event stream, and reports the subscribed topics (addresses and hashes) that appear in its
  * events.
  */
 export class IndexerFeed {
-  private readonly changed = new Set<string>();
   private connection: AbortController | undefined;
   private wasLost = false;
 
   constructor(
     private readonly indexer: string,
     private readonly wanted: ReadonlyMap<string, unknown>,
+    private readonly tell: (topic: string) => void,
   ) {}
 
   /** Connects to the indexer's event stream, unless it is already connected. */
@@ -37,12 +37,6 @@ export class IndexerFeed {
       });
   }
 
-  takeChanges(): readonly string[] {
-    const topics = [...this.changed];
-    this.changed.clear();
-    return topics;
-  }
-
   close(): void {
     this.connection?.abort();
   }
@@ -51,13 +45,14 @@ export class IndexerFeed {
     const { status, body } = await httpRequest(new URL("/api/stream", this.indexer), signal);
     if (status !== 200) return void body.destroy();
     // Events may have been missed while disconnected, so mark all topics as changed.
-    if (this.wasLost) for (const topic of this.wanted.keys()) this.changed.add(topic);
+    if (this.wasLost) for (const topic of this.wanted.keys()) this.tell(topic);
     let text = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {
       idleTimer.refresh();
-      if (chunk.includes("data:")) this.changed.add("indexer");
+      // The indexer caches its overviews for a second, so a second report makes clients fetch them again after that.
+      if (chunk.includes("data:")) for (let report = 0; report < 2; report++) this.tell("indexer");
       text = text.slice(-OVERLAP) + chunk.toString("latin1");
-      for (const [, name = ""] of text.matchAll(NAMES)) if (this.wanted.has(name)) this.changed.add(name);
+      for (const [, name = ""] of text.matchAll(NAMES)) if (this.wanted.has(name)) this.tell(name);
     }
   }
 }

@@ -31,8 +31,6 @@ const ROWS = [
   ["Most expensive fraud proof", "gas", "layer2", "proofGas.heaviest"],
   ["Rollup throughput", "transfers/s", "layer2", "endToEndTps"],
   ["Throughput of one state channel", "moves/s", "channel", "movesPerSecondOne"],
-  ["Median latency of a move, with 1,000 games in progress", "ms", "tables", "moveP50Ms"],
-  ["95th percentile of that latency", "ms", "tables", "moveP95Ms"],
   ["Indexer lookup among a million messages, 95th percentile", "ms", "indexer", "p95Ms.message"],
   ["Nostr relay CPU for 200 moving visitors in the 3D world", "cores", "visitors", "walking.relayCores"],
 ] as const;

@@ -1,4 +1,5 @@
 import { availableParallelism, cpus } from "node:os";
+import { derivedRates } from "../../deploy/parameters/followerShare";
 import { attackedTransfers } from "./layer2/attacked";
 import { contractGas } from "./layer2/contract";
 import { endToEnd } from "./layer2/endToEnd";
@@ -6,6 +7,7 @@ import { engineRates } from "./layer2/engine";
 import { followers } from "./layer2/follower";
 import { followerParts, sharesOf } from "./layer2/followerShare";
 import { rulesRates } from "./layer2/rules";
+import { worstSegments } from "./layer2/worstSegments";
 import { readArguments } from "../arguments";
 import { measureParts, record, recorded } from "./record";
 
@@ -17,6 +19,7 @@ const PARTS: Readonly<Record<string, () => Promise<Record<string, unknown>>>> = 
   contract: contractGas,
   engine: engineRates,
   followers,
+  segments: worstSegments,
   rules: rulesRates,
   followerParts,
   endToEnd,
@@ -39,12 +42,14 @@ async function main(): Promise<void> {
     if (shares !== undefined) {
       Object.assign(results, { followerShares: shares, followerShare: Math.max(...Object.values(shares)) });
     }
+    results.derivedRates = derivedRates(results);
     // Save after each part, so that a later failure does not lose the earlier results.
     record("layer2", results);
   }
   console.log(
     `followerShare: ${String(results.followerShare)}, the largest of ${JSON.stringify(results.followerShares)}`,
   );
+  console.log(`derivedRates, for LIVE_RATES in deploy/parameters/layer2.ts: ${JSON.stringify(results.derivedRates)}`);
 }
 
 void main();

@@ -1,221 +1,95 @@
-import { setMaxListeners } from "node:events";
-import { Agent, request } from "node:http";
+import { fork, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
 import { resolve } from "node:path";
-import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
-import { computeAddress, hexlify, randomBytes, toBeHex } from "ethers";
-import { WebSocket } from "ws";
 import { buildArtifacts } from "../../deploy/contracts";
+import { LIVE_RATES } from "../../deploy/parameters/layer2";
+import { LOCAL } from "../../devnet/differences";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
-import { percentile } from "../../devnet/traffic/observer";
-import type { GameWithRules } from "../../protocol/api/hostedGames";
-import type { MatchmakingTicket } from "../../protocol/api/lobby";
-import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { networkOf, serverAt } from "../../sdk/command/studio";
-import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
-import { rulesOfCode } from "../../sdk/rules/ruleBook";
-import type { Rules } from "../../sdk/rules/rules";
-import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../sdk/site/playerAccount";
-import { findTable } from "../../sdk/site/lobby";
-import { progressOf } from "../../sdk/site/postedApi";
-import { ask, type Server } from "../../sdk/site/server";
-import { Table, type TableView } from "../../sdk/site/table";
-import { tablesOffered } from "../../sdk/site/tableSettings";
-import { forcingAt, watch } from "../../sdk/site/watch";
+import { serverAt } from "../../sdk/command/studio";
+import { ask } from "../../sdk/site/server";
+import { usageOf } from "./processTree";
 import { record } from "./record";
+import { GAME_SECONDS } from "./tables/game";
+import type { Phase, PlayersOptions } from "./tables/players";
 
 /**
- * Plays many simultaneous tic-tac-toe games without wagers at a site. It uses the web app's own code
- * for matchmaking, push updates and moves. The players, the site, four relayers and two chains all run on this machine.
- * Every ten players share a separate loopback IP address, which Linux supports. An optional argument sets the number of
- * tables, in which case the results are not saved.
+ * Plays many simultaneous tic-tac-toe games without wagers at a site whose rollup has the rates of a public network.
+ * The players, the site, four relayers and two chains all run on this machine, each in processes of their own. An
+ * optional argument sets the number of tables, in which case the results are not saved.
  */
 const TABLES = Number(process.argv[2] ?? 1_000);
-const MOVE_MS = 5_000;
-/** The moves of a drawn game, which fills all nine cells. */
-const CELLS = [4, 0, 8, 2, 1, 7, 3, 5, 6];
-/** Number of tables that are set up concurrently. */
-const AT_ONCE = 8;
-const PLAYERS_PER_IP = 10;
-/** How long to wait for a move before counting it as lost. */
-const LOST_MS = 30_000;
-/** Native signing. All players share one thread, which signing in JavaScript would saturate. */
-const SIGNATURES = nodeSignatures();
+/** The time after which an acknowledged transaction is in a posted batch. */
+const POSTED_MS = 2 * LOCAL.sequencer.batch.ageMs;
 
-/** A player with its own count of HTTP requests. */
-class Player {
-  requests = 0;
-  readonly server: Server;
-  player!: PlayerAccount;
-  table!: Table;
-  /** Called whenever the player's view of the table changes. */
-  onView: (view: TableView) => void = () => undefined;
+type BatchPage = { readonly rows: readonly { execution?: { segments: number } }[]; readonly next?: string };
 
-  constructor(site: Playground["site"], agent: Agent, localAddress: string) {
-    // Route requests as the reverse proxy does.
-    const { host } = new URL(site.sequencer);
-    const routed = (url: string): string => url.replace(/(?<=\/\/)[^/]+(?=\/rollup)/, host);
-    const fetcher: Server["fetcher"] = (url, { body, ...init }) =>
-      new Promise((done, fail) => {
-        this.requests++;
-        const sent = request(routed(url), { ...init, agent, localAddress }, (response) =>
-          done({ ok: response.statusCode === 200, status: response.statusCode ?? 0, text: () => text(response) }),
-        );
-        sent.on("error", fail).end(body);
-      });
-    this.server = { origin: site.url, fetcher, connect: (url) => new WebSocket(routed(url), { localAddress }) };
-  }
-
-  async enter(network: ReadyNetwork): Promise<void> {
-    const key = hexlify(randomBytes(32));
-    const owner = keyOwner(computeAddress(key), async () => key);
-    this.player = await enter(this.server, network, owner, { ...memoryKeyStore(), signatures: SIGNATURES }, 0n);
-    this.requests = 0;
-  }
-
-  /**
-   * Finds a table and waits for the game to start. The returned `ended` promise resolves when the table has been paid
-   * out.
-   */
-  async sit(network: ReadyNetwork, rules: Rules, ticket: MatchmakingTicket, signal: AbortSignal) {
-    const { server, player } = this;
-    const session = await findTable({ server, player, ticket, signal });
-    if (session === undefined) throw new Error("no table");
-    const options = {
-      api: player.api,
-      player,
-      session,
-      agreed: ticket,
-      rules,
-      store: memoryKeyStore(),
-      forcing: forcingAt(server, network, session),
-    };
-    this.table = new Table({ ...options, onView: (view) => this.onView(view) });
-    const ended = watch(server, this.table, session, signal);
-    await this.sees(({ phase }) => phase === "playing");
-    return { ended };
-  }
-
-  /** Resolves to true when a view of the table satisfies `fits`, or to false on timeout. */
-  sees(fits: (view: TableView) => boolean): Promise<boolean> {
-    return new Promise((done) => {
-      const timer = setTimeout(done, LOST_MS, false);
-      this.onView = (view) => {
-        if (!fits(view)) return;
-        clearTimeout(timer);
-        done(true);
-      };
-      this.onView(this.table.view);
-    });
-  }
+/** Lets the players' process run its next phase, and returns the measurements that it reports. */
+async function runPhase(players: ChildProcess, phase: Phase): Promise<object> {
+  players.send(phase);
+  const exited = once(players, "exit").then(() => Promise.reject(new Error(`the players failed in phase ${phase}`)));
+  const [measurements] = await Promise.race([once(players, "message"), exited]);
+  return measurements;
 }
 
 /**
- * Plays one game, starting at the time `from`. Returns how many milliseconds each move took to reach the opponent, or
- * Infinity for a lost move.
+ * Returns the totals of all posted batches: their number, the microseconds that the batch rate limit has charged for
+ * their segments and their calls to rules, and the gas that posting them has used.
  */
-async function play(pair: readonly Player[], from: number): Promise<number[]> {
-  const times: number[] = [];
-  const seats = pair.toSorted((a, b) => (a.table.view.seat ?? 0) - (b.table.view.seat ?? 0));
-  for (const [count, cell] of CELLS.entries()) {
-    await delay(Math.max(0, from + count * MOVE_MS - performance.now()));
-    const [mover, other] = [seats[count % 2], seats[1 - (count % 2)]] as [Player, Player];
-    await mover.sees(({ position }) => position?.canPlay === true);
-    const [began, before] = [performance.now(), progressOf(mover.table.view.session?.players ?? [])];
-    await mover.table.play({ move: toBeHex(cell, 1) });
-    const hasArrived = await other.sees(
-      ({ session, phase }) => phase === "over" || progressOf(session?.players ?? []) > before,
-    );
-    times.push(hasArrived ? performance.now() - began : Infinity);
+async function postedTotals({ network, site }: Playground) {
+  await delay(POSTED_MS);
+  const { rollup } = network.home.deployment.rollup!;
+  const totals = { batches: 0, micros: Number((await rollup.rateLimitState()).gas / LIVE_RATES.gasPerMicro), gas: 0 };
+  for (const event of await rollup.queryFilter(rollup.filters.BatchPosted())) {
+    totals.batches += 1;
+    totals.gas += Number((await event.getTransactionReceipt()).gasUsed);
   }
-  return times;
-}
-
-async function inTurns(what: string, work: (table: number) => Promise<unknown>): Promise<void> {
-  let next = 0;
-  const worker = async (): Promise<void> => {
-    while (next < TABLES) {
-      if (++next % 200 === 0) console.log(`${what}: ${next} of ${TABLES} tables`);
-      await work(next - 1);
-    }
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
-}
-
-/** Returns how much of the batch rate limit the posted batches have consumed, in microseconds. */
-async function chargedMicrosOf({ network }: Playground, server: Server): Promise<number> {
-  const { gas } = await network.home.deployment.rollup!.rollup.rateLimitState();
-  let micros = Number(gas / WORK_RATES.gasPerMicro);
-  for (let before: string | undefined = ""; before !== undefined;) {
-    const page: { rows: { execution?: { segments: number } }[]; next?: string } = await ask(
-      server,
-      `/api/batches?limit=100${before}`,
-    );
-    for (const { execution } of page.rows)
-      micros += Number(WORK_RATES.batchMicros) + (execution?.segments ?? 0) * Number(WORK_RATES.segmentMicros);
+  for (let before: string | undefined = ""; before !== undefined; ) {
+    const page: BatchPage = await ask(serverAt(site.url), `/api/batches?limit=100${before}`);
+    for (const { execution } of page.rows) totals.micros += (execution?.segments ?? 0) * Number(LIVE_RATES.segmentMicros);
     before = page.next && `&before=${page.next}`;
   }
-  return micros;
+  return totals;
 }
 
-async function measure(local: Playground) {
-  const [server, agent, ended] = [
-    serverAt(local.site.url),
-    new Agent({ keepAlive: true, timeout: 4_000 }),
-    new AbortController(),
-  ];
-  const [network, game] = [await networkOf(server), await ask<GameWithRules>(server, "/games/tic-tac-toe")];
-  const rules = await rulesOfCode(game.code, game.callGas);
-  // Use long time limits, because setting up all tables takes longer than a fast table allows for one move.
-  const settings = {
-    ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as MatchmakingTicket),
-    moveSeconds: 1_800,
-    lifeSeconds: 180_000,
-  };
-  const pairs = Array.from({ length: TABLES }, (_, table) =>
-    [0, 1].map((seat) => {
-      const address = Math.floor((2 * table + seat) / PLAYERS_PER_IP);
-      return new Player(local.site, agent, `127.1.${address >> 8}.${address & 255}`);
-    }),
-  );
-  setMaxListeners(0, ended.signal);
-  await inTurns("accounts", (table) => Promise.all((pairs[table] ?? []).map((player) => player.enter(network))));
-  const endings: Promise<void>[] = [];
-  await inTurns("seats", async (table) => {
-    const ticket = { ...settings, room: `${table}` };
-    for (const each of await Promise.all(
-      (pairs[table] ?? []).map((player) => player.sit(network, rules, ticket, ended.signal)),
-    ))
-      endings.push(each.ended);
-  });
-  await delay(4 * MOVE_MS);
-  const [worked, from] = [await chargedMicrosOf(local, server), performance.now()];
-  const times = (await Promise.all(pairs.map((pair, table) => play(pair, from + (MOVE_MS * table) / TABLES)))).flat();
-  const seconds = (performance.now() - from) / 1_000;
-  await Promise.race([Promise.all(endings), delay(LOST_MS)]);
-  ended.abort();
-  await delay(4 * MOVE_MS);
-  const [arrived, requests] = [times.filter(Number.isFinite), pairs.flat().map((player) => player.requests)];
+async function cpuSecondsOf({ site }: Playground): Promise<number> {
+  return (await site.pids()).reduce((sum, pid) => sum + usageOf(pid).cpuSeconds, 0);
+}
+
+async function measure(local: Playground, players: ChildProcess) {
+  await runPhase(players, "enter");
+  const entered = await postedTotals(local);
+  await runPhase(players, "sit");
+  const seated = await postedTotals(local);
+  const before = await cpuSecondsOf(local);
+  const moves = await runPhase(players, "play");
+  const requests = await runPhase(players, "leave");
+  const siteCores = ((await cpuSecondsOf(local)) - before) / GAME_SECONDS;
+  const ended = await postedTotals(local);
+  // Players who keep playing open a new table for every game, so seating counts. Its batches do not, because those
+  // transactions would then share the batches of the moves.
+  const micros = ended.micros - entered.micros + (ended.batches - seated.batches) * Number(LIVE_RATES.batchMicros);
+  const share = micros / GAME_SECONDS / 1e6;
   return {
-    ...{ tables: TABLES, moves: times.length, seconds: Math.round(seconds), lostMoves: times.length - arrived.length },
-    ...{ moveP50Ms: Math.round(percentile(arrived, 50)), moveP95Ms: Math.round(percentile(arrived, 95)) },
-    requestsPerGame: percentile(requests, 50),
-    rateLimitShare: Number((((await chargedMicrosOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
+    ...{ tables: TABLES, ...moves, ...requests, siteCores: Number(siteCores.toFixed(2)) },
+    rates: { segmentMicros: Number(LIVE_RATES.segmentMicros), gasPerMicro: Number(LIVE_RATES.gasPerMicro) },
+    rateLimitShare: Number(share.toFixed(3)),
+    seatedPlayers: Math.floor((2 * TABLES) / share),
+    postingGasPerGame: Math.round((ended.gas - entered.gas) / TABLES),
   };
 }
 
 async function main(): Promise<void> {
   await useFastKeccak();
-  const directory = resolve(__dirname, "../../.data/bench-tables");
   const local = await startPlayground({
-    useAnvil: true,
-    directory,
+    ...{ useAnvil: true, directory: resolve(__dirname, "../../.data/bench-tables"), onProgress: console.log },
     artifacts: async () => buildArtifacts(),
-    onProgress: console.log,
+    adjust: ({ rollup, ...others }) => ({ ...others, rollup: rollup && { ...rollup, rates: LIVE_RATES } }),
   });
-  const results = await measure(local).finally(local.stop);
+  const options: PlayersOptions = { tables: TABLES, url: local.site.url, sequencer: local.site.sequencer };
+  const players = fork(resolve(__dirname, "tables/players.ts"), [JSON.stringify(options)]);
+  const results = await measure(local, players).finally(() => (players.kill(), local.stop()));
   console.log(results);
   if (process.argv[2] === undefined) record("tables", results);
 }

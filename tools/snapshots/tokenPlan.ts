@@ -1,5 +1,3 @@
-import { readFileSync, writeFileSync } from "node:fs";
-import { resolve } from "node:path";
 import { networkSettings } from "../../deploy/networkFile";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { PHASE_SECONDS, exposureOf, percentOfSupply } from "../../deploy/parameters/exposure";
@@ -7,11 +5,9 @@ import { DAY } from "../../deploy/parameters/time";
 import { COS, LOCAL_START, RESERVES, VESTING_GROUPS, groupShareOf, readToken } from "../../deploy/parameters/token";
 import type { TokenParameters } from "../../deploy/parameters/token";
 import { capital, fenced } from "../docs/blocks";
+import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
 
 const PAGE = "docs/concepts/economics.md";
-const FILE = resolve(__dirname, "../..", PAGE);
-/** Matches a generated part of the page, and captures its opening comment, its name and its closing comment. */
-const GENERATED = /(<!-- generated: ([\w-]+) -->)[^]*?(<!-- end generated -->)/g;
 const EXPOSURE_DAYS = [0n, 30n, 90n, 180n, 365n, 730n, 1_460n, 2_920n];
 
 interface Allocation {
@@ -22,10 +18,7 @@ interface Allocation {
 
 /** Updates or checks the token plan in the documentation against the mainnet values. Returns true if it was current. */
 export function snapshotTokenPlan(check: boolean): boolean {
-  const [before, now] = [readFileSync(FILE, "utf8"), tokenPlanPage()];
-  console.log(`${PAGE}: ${before === now ? "as before" : "changed"}`);
-  if (!check) writeFileSync(FILE, now);
-  return before === now;
+  return snapshotPage(PAGE, tokenPlanPage(), check);
 }
 
 /** Returns the page on economics, with its generated parts computed from `deploy/networks/bsc.yaml`. */
@@ -34,11 +27,7 @@ export function tokenPlanPage(): string {
   const start = `${LOCAL_START}`;
   const { settings } = networkSettings("bsc", { COS_START: start, RELEASE_START: start });
   const token = readToken(new EnvironmentReader(settings));
-  const parts: Readonly<Record<string, string>> = { plan: planOf(token), exposure: exposureTable(token) };
-  return readFileSync(FILE, "utf8").replace(GENERATED, (_, open: string, name: string, close: string) => {
-    if (parts[name] === undefined) throw new Error(`${PAGE} has an unknown generated part: ${name}`);
-    return [open, parts[name], close].join("\n\n");
-  });
+  return withParts(PAGE, { plan: planOf(token), exposure: exposureTable(token) });
 }
 
 function allocationsOf({ release, streams, reserves, vesting }: TokenParameters): readonly Allocation[] {
@@ -95,12 +84,4 @@ function period(seconds: bigint): string {
   const days = seconds / DAY;
   const [count, unit] = days > 0n && days % 365n === 0n ? [days / 365n, "year"] : [days, "day"];
   return `${count} ${unit}${count === 1n ? "" : "s"}`;
-}
-
-/** Formats a Markdown table with padded cells, as the formatter would, so that formatting does not change it. */
-function alignedTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = columns.map((_, index) => Math.max(3, ...[columns, ...rows].map((row) => row[index]?.length ?? 0)));
-  return [columns, widths.map((width) => "-".repeat(width)), ...rows]
-    .map((cells) => `| ${cells.map((text, index) => text.padEnd(widths[index] ?? 0)).join(" | ")} |`)
-    .join("\n");
 }

@@ -13,8 +13,8 @@ import type { Indexer } from "../route";
 
 const MAX_STREAMS = { total: 500, perAddress: 64, perClient: 4 } as const;
 const EVENTS_AT_ONCE = 200;
-/** Delay before the next events are sent while a listener is still catching up. */
-const BEHIND_MS = 50;
+/** The minimum time between two rounds of sending, which bounds the queries however often events are stored. */
+const PAUSE_MS = 50;
 /** Interval of keep-alive comments. They are needed because proxies close idle connections. */
 const HEARTBEAT_MS = 5_000;
 
@@ -74,11 +74,14 @@ export function addEventStream(app: FastifyInstance, indexer: StreamDeps, allowa
     maxBackoffMs: 10_000,
     onError: (error: unknown) => log.warn({ error }, "failed to stream events"),
   };
-  const sending = repeat(
-    async () => clock.sleep((await send(indexer, chains, listeners, allowance)) ? BEHIND_MS : config.pollMs, closing),
-    retryOptions,
-    closing,
-  );
+  const written = store.written.listen();
+  const round = async (): Promise<void> => {
+    const isBehind = await send(indexer, chains, listeners, allowance);
+    await clock.sleep(PAUSE_MS, closing);
+    // Events that another process has stored are found by polling.
+    if (!isBehind) await written.wait(config.pollMs - PAUSE_MS, closing);
+  };
+  const sending = repeat(round, retryOptions, closing);
   app.addHook("onClose", () => sending);
 }
 
