@@ -45,7 +45,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       pagesIn(
         "guides/operate",
         "run-validator host-site reverse-proxy remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
-          "gas-repricing report-validator",
+          "gas-repricing capacity report-validator",
       ),
     ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),

@@ -4,7 +4,7 @@ import { liveParameters, type DeploymentParameters } from "../../deploy/paramete
 import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { thrownBy } from "../support/expectError";
 import { LIVE_RATES } from "../../deploy/parameters/layer2";
-import { requireFollowable } from "../../deploy/parameters/followerShare";
+import { derivedRates, requireFollowable } from "../../deploy/parameters/followerShare";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 const DEV = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
@@ -248,6 +248,13 @@ describe("deployment parameters of a live network", () => {
       expect(thrownBy(() => requireFollowable({ ...rates, ...change }, costs)).key).to.equal(`rates.${part}`);
     }
     expect(thrownBy(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
+  });
+
+  it("derive rates that leave the recorded follower more than half of its time", () => {
+    const costs = { followerBatchMs: 1, followerBlobMs: 1, followerSegmentMs: 2.26, rulesWorstGasPerSecond: 68.8e6 };
+    expect(derivedRates(costs)).to.deep.equal({ segmentMicros: 5_100, gasPerMicro: 30 });
+    requireFollowable({ ...LIVE_RATES, segmentMicros: 5_100n, gasPerMicro: 30n }, costs);
+    expect(derivedRates({ ...costs, followerSegmentMs: undefined })).to.equal(undefined);
   });
 
   it("pay what is slashed to the treasury and the community's part to the community, the multisig by default", () => {

@@ -7,6 +7,7 @@ import { readArguments } from "../arguments";
 import { runNode } from "../commands";
 import { snapshotAbi } from "./abiModules";
 import { snapshotAuditPages } from "./auditPages";
+import { snapshotCapacity } from "./capacity";
 import { differences } from "./differences";
 import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
@@ -25,6 +26,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  * - The audit scope and the list of invariants in `docs/security`.
  * - The token plan in `docs/concepts/economics.md`.
  * - The gas benchmark results.
+ * - The rates and the capacity figures in the documentation.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
  *
  * Arguments select a subset. With `--check`, it writes nothing, prints any differences, and exits with code 1 if there
@@ -52,6 +54,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   audit: snapshotAuditPages,
   "token-plan": snapshotTokenPlan,
   gas: snapshotGas,
+  capacity: snapshotCapacity,
   vectors: snapshotVectors,
 };
 /**

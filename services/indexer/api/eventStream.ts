@@ -27,7 +27,9 @@ interface Allowance {
   charge(client: Client, text: string): void;
 }
 
-type StreamDeps = Pick<Indexer, "store" | "config" | "clock">;
+interface StreamDeps extends Pick<Indexer, "store" | "clock"> {
+  readonly config: { readonly chains: readonly { readonly chainId: number }[]; readonly pollMs: number };
+}
 
 interface Listener {
   readonly client: Client;

@@ -82,6 +82,12 @@ describe("The EVM for rules", () => {
     }
   });
 
+  it("does not remember a block that an earlier call had too little gas to analyze", async () => {
+    const [evm, code] = [await WasmEvm.create(), assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`)];
+    const used = [30, 212, 211, 1_000].map((gas) => evm.run(code, new Uint8Array(), gas));
+    expect(used.map(({ kind, gasUsed }) => `${kind} ${gasUsed}`)).to.deep.equal(["failed 30", "returned 212", "failed 211", "returned 212"]);
+  });
+
   it("starts each call with empty memory and without the last calldata", async () => {
     const code = assemble("PUSH0 MLOAD 0x01 CALLDATALOAD PUSH0 MSTORE 0x20 MSTORE 0x40 PUSH0 RETURN");
     for (const evm of [await WasmEvm.create(), new BigIntEvm()]) {

@@ -1,6 +1,8 @@
 import { expect } from "chai";
+import fastify from "fastify";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
+import { addEventStream } from "../../../services/indexer/api/eventStream";
 import { buildIndexerApi } from "../../../services/indexer/api/indexerServer";
 import { Changes } from "../../../services/indexer/changes";
 import { LAYER2, eventKey } from "../../../services/indexer/entities";
@@ -53,6 +55,23 @@ describe("The index's stream", () => {
       expect(hasAll).to.equal(false);
       elapsedMs = 60_000;
       await rest;
+    } finally {
+      await app.close();
+      await store.close();
+    }
+  });
+
+  it("sends an event that its own process has stored without waiting for the next poll", async () => {
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const app = fastify();
+    const config = { chains: [{ chainId: 1 }], pollMs: 3_600_000 };
+    const unlimited = { allows: () => true, charge: () => undefined };
+    addEventStream(app, { store, config, clock: systemClock }, unlimited, createLog({ operator: "indexer", level: "warn" }, process.stderr));
+    try {
+      const reader = (await fetch(`${await app.listen({ host: "127.0.0.1", port: 0 })}/api/stream`)).body!.getReader();
+      await store.write((inner) => inner.insert("events", [[eventKey(1, 0, 1, 0), 1, "Transfer", "0x", "7"]]));
+      for (let text = ""; !text.includes("data: 7"); ) text += Buffer.from((await reader.read()).value).toString();
+      await reader.cancel();
     } finally {
       await app.close();
       await store.close();

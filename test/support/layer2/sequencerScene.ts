@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import { LIVE_RATES } from "../../../deploy/parameters/layer2";
+import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { FREE_SEAT, RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
@@ -34,7 +34,8 @@ import { signCompact } from "../signCompact";
 export const GAME_ID = 1n;
 /** The configuration of a sequencer whose operator has set nothing. */
 export const DEFAULTS = sequencerOf(sequencerSchema.parse({}), ".");
-export const LIVE_WORK = { rates: LIVE_RATES, challengeSeconds: 604_800n };
+/** Terms like those of a live network. The rates are fixed here, because the tests' loads are calculated for them. */
+export const LIVE_WORK = { rates: { ...WORK_RATES, segmentMicros: 8_000n }, challengeSeconds: 604_800n };
 
 const NOTHING = new Uint8Array();
 const EXPIRED = 255;

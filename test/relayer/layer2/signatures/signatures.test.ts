@@ -1,15 +1,13 @@
 import { expect } from "chai";
 import { SigningKey, getBytes, hexlify, id, keccak256, toBeHex } from "ethers";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { KnownSigners } from "../../../../relayer/layer2/signatures/knownSigners";
 import { createLedgerCrypto } from "../../../../relayer/layer2/signatures/ledgerCrypto";
+import { RecoveryThread } from "../../../../relayer/layer2/signatures/recoveryThread";
 import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedRecovery";
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
-import { SignersAhead } from "../../../../relayer/layer2/signatures/signersAhead";
-import { crypto as slow, digests, player, run, segmentOf, sign } from "../../../support/layer2/ledger";
+import { crypto as slow, player } from "../../../support/layer2/ledger";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
@@ -68,46 +66,69 @@ describe("signatures of the ledger", () => {
       asked.push(...items);
       return items.map(({ digest, signature }) => crypto.recover(digest, signature));
     };
-    const { ofSequencer, ofFollower } = sharedRecovery({ recover }, new KnownSigners(crypto));
+    const recoverOne: LedgerCrypto["recover"] = (digest, signature) => {
+      asked.push({ digest, signature });
+      return crypto.recover(digest, signature);
+    };
+    const { ofSequencer, ofFollower } = sharedRecovery({ recover }, { recover: recoverOne }, new KnownSigners(crypto));
     const own = [itemOf(0), itemOf(1), broken()[0] as SignatureItem].map((item, i) =>
       i < 2 ? item : { ...item, digest: itemOf(2).digest },
     );
     await ofSequencer.recover(own);
     const [foreign, otherKey] = [itemOf(3), itemOf(1, player(4).key)];
-    const found = await ofFollower.recover([foreign, own[0]!, otherKey, own[2]!]);
+    const found = [foreign, own[0]!, otherKey, own[2]!].map(({ digest, signature }) => ofFollower.recover(digest, signature, () => false));
     expect(readable(found)).to.deep.equal([...[3, 0, 4].map((number) => hexlify(player(number).address)), undefined]);
     expect(asked).to.deep.equal([...own, foreign, otherKey]);
   });
 
-  it("recovers a segment's signers ahead, each by its own nonces", async () => {
-    const ledger = new Ledger(slow);
-    const deposit = (to: Uint8Array) =>
-      ({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 9n }) as const;
-    run(ledger, segmentOf(2), [deposit(player(0).address), deposit(player(1).address)]);
-    const byOwner = { kind: "Transfer", from: 2, to: 4, amount: 1n } as const;
-    const byKey = { ...byOwner, signerSlot: 1 };
-    const signed = (transaction: Transaction, who: number, nonce: bigint) =>
-      [transaction, sign(player(who).key, transaction, nonce, ledger)] as const;
-    const body = segmentOf(0, ...[0n, 1n].flatMap((nonce) => [signed(byOwner, 0, nonce), signed(byKey, 7, nonce)]));
-    const found: (Uint8Array | undefined)[] = [];
-    const recover: SignatureRecovery["recover"] = async (items) => {
-      found.push(...items.map(({ digest, signature }) => slow.recover(digest, signature)));
-      return found;
-    };
-    await new SignersAhead(ledger, digests, { recover }, new KnownSigners(slow)).ask([body]);
-    expect(readable(found)).to.deep.equal([0, 7, 0, 7].map((who) => hexlify(player(who).address)));
-  });
+  describe("a recovery thread", () => {
+    const items = [...Array.from({ length: 6 }, (_, number) => itemOf(number)), ...broken()];
+    const expected = readable(items.map(({ digest, signature }) => slow.recover(digest, signature)));
+    let thread: RecoveryThread;
+    let ownRecoveries: number;
 
-  it("recovers no signers ahead beyond a segment's sixteenth transaction", async () => {
-    const ledger = new Ledger(slow);
-    const to = player(0).address;
-    run(ledger, segmentOf(1), [{ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 9n }]);
-    const signed = [{ kind: "RevokeKey", account: 1, slot: 1 }, itemOf(0).signature] as const;
-    // The longest body that layer 1 accepts holds 85 of them.
-    const body = segmentOf(0, ...Array.from({ length: 85 }, () => signed));
-    const signers = new KnownSigners(slow);
-    await new SignersAhead(ledger, digests, { recover: async (items) => items.map(() => to) }, signers).ask([body]);
-    expect(signers.size).to.equal(16);
+    before(async () => {
+      const { recover } = await createLedgerCrypto();
+      thread = new RecoveryThread({ recover: (...given) => (ownRecoveries++, recover(...given)) });
+    });
+    beforeEach(() => (ownRecoveries = 0));
+    after(() => thread.close());
+
+    /** Recovers all items, each while the caller has this many steps of other work. */
+    function recoverAll(steps: number): (string | undefined)[] {
+      const recover = ({ digest, signature }: SignatureItem, left = steps) =>
+        thread.recover(digest, signature, () => left-- > 0);
+      return readable(items.map((item) => recover(item)));
+    }
+
+    it("does every recovery while the caller has other work", () => {
+      expect(recoverAll(5e9)).to.deep.equal(expected);
+      expect(ownRecoveries).to.equal(0);
+    });
+
+    it("gives the same signers whenever the caller's other work runs out", () => {
+      for (let steps = 0; steps < 100_000; steps = 2 * steps + 1) expect(recoverAll(steps)).to.deep.equal(expected);
+    });
+
+    it("gives the right signers after the caller's other work has thrown", () => {
+      let steps = 0;
+      const { digest, signature } = itemOf(9);
+      const failing = (): boolean => steps++ === 0 || expect.fail("damaged");
+      for (let attempt = 0; attempt < 20; attempt++, steps = 0) {
+        try {
+          thread.recover(digest, signature, failing);
+        } catch {
+          // The signature may still be in the mailbox.
+        }
+        expect(recoverAll(100)).to.deep.equal(expected);
+      }
+    });
+
+    it("leaves every recovery to the caller once it has ended", async () => {
+      await thread.close();
+      expect(recoverAll(100)).to.deep.equal(expected);
+      expect(ownRecoveries).to.equal(items.length);
+    });
   });
 
   it("hashes what ethers hashes", async () => {

@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { LIVE_RATES } from "../../../../../deploy/parameters/layer2";
+import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
 import { WAITING, type SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import type { Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { Reservations, type Applicant } from "../../../../../relayer/layer2/sequencer/quotas/reservations";
 import { gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
+const RATES = { ...WORK_RATES, segmentMicros: 8_000n };
 /** A game's leaf is its gas. Two moves of 37.5 ms in each half minute are 0.25 % of the clock. */
 const TABLE = runningSession(727_140);
 
@@ -13,7 +14,7 @@ describe("reservations", () => {
   let tables: number;
 
   beforeEach(() => {
-    [reservations, tables] = [new Reservations(gameLeaf, LIVE_RATES), 0];
+    [reservations, tables] = [new Reservations(gameLeaf, RATES), 0];
   });
 
   /** Opens tables until one is refused, each from a new address unless `applicant` names one; returns their number. */

@@ -1,0 +1,37 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { expect } from "chai";
+import { Throttle } from "../../../runtime/async/throttle";
+
+describe("Throttle", () => {
+  let emitted: string[];
+  let throttle: Throttle<number>;
+  /** Timers of equal length fire in the order of their creation, so this outlasts every running interval. */
+  const interval = (): Promise<void> => delay(1);
+
+  beforeEach(() => {
+    emitted = [];
+    throttle = new Throttle(1, (key, value) => emitted.push(`${key}${value}`));
+  });
+
+  it("passes on each key's first value at once, and only the latest of a burst afterwards", async () => {
+    for (let value = 1; value <= 1_000; value++) throttle.pass("a", value);
+    throttle.pass("b", 1);
+    expect(emitted).to.deep.equal(["a1", "b1"]);
+    await interval();
+    expect(emitted).to.deep.equal(["a1", "b1", "a1000"]);
+  });
+
+  it("passes on a value at once again after a quiet interval", async () => {
+    throttle.pass("a", 1);
+    await interval();
+    throttle.pass("a", 2);
+    expect(emitted).to.deep.equal(["a1", "a2"]);
+  });
+
+  it("drops held values when it is closed", async () => {
+    for (const value of [1, 2]) throttle.pass("a", value);
+    throttle.close();
+    await interval();
+    expect(emitted).to.deep.equal(["a1"]);
+  });
+});
