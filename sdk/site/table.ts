@@ -170,13 +170,16 @@ export class Table {
   private isOld = true;
   private isDue = false;
   private endPause: () => void = () => undefined;
+  /** Ends the wait for the indexer, so that a move is sent or shown without delay. */
+  private readonly interrupt?: () => void;
 
   /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
     const sources: { -readonly [Name in keyof PostedSources]: PostedSources[Name] } = { ...options.forcing };
     const isHurried = (): boolean =>
       this.view.position !== undefined && this.view.phase !== "gone" && !this.view.isPaid;
-    if (sources.posted) sources.posted = impatient(sources.posted, isHurried, () => this.compare());
+    const reader = { isHurried, hasNews: () => this.pushed !== undefined, onLate: () => this.compare() };
+    if (sources.posted) ({ read: sources.posted, interrupt: this.interrupt } = impatient(sources.posted, reader));
     this.posted = new PostedWatch(options.rules, sources, () => this.now());
     this.result = new PostedResult(options.forcing ?? {});
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
@@ -261,6 +264,7 @@ export class Table {
         return "NOT_STORED";
       this.saved = saved;
       await this.describe(session);
+      this.interrupt?.();
       return void this.wake();
     });
   }
@@ -283,6 +287,7 @@ export class Table {
     if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
       this.pushed = session;
     else this.isOld ||= mayFetch;
+    if (this.pushed) this.interrupt?.();
     this.wake();
   }
 

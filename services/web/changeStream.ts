@@ -61,7 +61,8 @@ export function addChangeStream(
     indexer: new Throttle(INTERVAL_MS.indexer, send),
   };
   const tell = (topics: readonly string[], session?: unknown): void => {
-    for (const topic of topics) if (pagesOf.has(topic)) throttles.sequencer.pass(topic, session ? [topic, session] : topic);
+    for (const topic of topics)
+      if (pagesOf.has(topic)) throttles.sequencer.pass(topic, session ? [topic, session] : topic);
   };
 
   const events = new IndexerFeed(indexer, pagesOf, (topic) => throttles.indexer.pass(topic, topic));

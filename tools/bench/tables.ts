@@ -45,9 +45,10 @@ async function postedTotals({ network, site }: Playground) {
     totals.batches += 1;
     totals.gas += Number((await event.getTransactionReceipt()).gasUsed);
   }
-  for (let before: string | undefined = ""; before !== undefined; ) {
+  for (let before: string | undefined = ""; before !== undefined;) {
     const page: BatchPage = await ask(serverAt(site.url), `/api/batches?limit=100${before}`);
-    for (const { execution } of page.rows) totals.micros += (execution?.segments ?? 0) * Number(LIVE_RATES.segmentMicros);
+    for (const { execution } of page.rows)
+      totals.micros += (execution?.segments ?? 0) * Number(LIVE_RATES.segmentMicros);
     before = page.next && `&before=${page.next}`;
   }
   return totals;

@@ -45,7 +45,12 @@ export class RollupReaders {
     this.reader = reader;
     this.view = new RollupView(rollup.rollup, reader);
     this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
-    this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) }, new CodeCache(deps.directory));
+    this.codes = new StoredRules(
+      rollup,
+      store,
+      { getCode: (address) => this.codeAt(address) },
+      new CodeCache(deps.directory),
+    );
     this.rules = sharedExecutors(new RulesBookExecutor(this.codes));
   }
 

@@ -47,6 +47,6 @@ export class Mailbox {
 
   /** Blocks the thread until the mailbox has a state. */
   sleepUntil(state: number): void {
-    for (let now; (now = Atomics.load(this.state, 0)) !== state; ) Atomics.wait(this.state, 0, now);
+    for (let now; (now = Atomics.load(this.state, 0)) !== state;) Atomics.wait(this.state, 0, now);
   }
 }

@@ -85,7 +85,12 @@ describe("The EVM for rules", () => {
   it("does not remember a block that an earlier call had too little gas to analyze", async () => {
     const [evm, code] = [await WasmEvm.create(), assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`)];
     const used = [30, 212, 211, 1_000].map((gas) => evm.run(code, new Uint8Array(), gas));
-    expect(used.map(({ kind, gasUsed }) => `${kind} ${gasUsed}`)).to.deep.equal(["failed 30", "returned 212", "failed 211", "returned 212"]);
+    expect(used.map(({ kind, gasUsed }) => `${kind} ${gasUsed}`)).to.deep.equal([
+      "failed 30",
+      "returned 212",
+      "failed 211",
+      "returned 212",
+    ]);
   });
 
   it("starts each call with empty memory and without the last calldata", async () => {

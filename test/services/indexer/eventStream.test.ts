@@ -66,11 +66,16 @@ describe("The index's stream", () => {
     const app = fastify();
     const config = { chains: [{ chainId: 1 }], pollMs: 3_600_000 };
     const unlimited = { allows: () => true, charge: () => undefined };
-    addEventStream(app, { store, config, clock: systemClock }, unlimited, createLog({ operator: "indexer", level: "warn" }, process.stderr));
+    addEventStream(
+      app,
+      { store, config, clock: systemClock },
+      unlimited,
+      createLog({ operator: "indexer", level: "warn" }, process.stderr),
+    );
     try {
       const reader = (await fetch(`${await app.listen({ host: "127.0.0.1", port: 0 })}/api/stream`)).body!.getReader();
       await store.write((inner) => inner.insert("events", [[eventKey(1, 0, 1, 0), 1, "Transfer", "0x", "7"]]));
-      for (let text = ""; !text.includes("data: 7"); ) text += Buffer.from((await reader.read()).value).toString();
+      for (let text = ""; !text.includes("data: 7");) text += Buffer.from((await reader.read()).value).toString();
       await reader.cancel();
     } finally {
       await app.close();

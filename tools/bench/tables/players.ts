@@ -71,7 +71,10 @@ class Player {
   async enter(network: ReadyNetwork): Promise<void> {
     const key = hexlify(randomBytes(32));
     const owner = keyOwner(computeAddress(key), async () => key);
-    this.player = await enter(this.server, network, owner, { ...memoryKeyStore(), signatures: SIGNATURES }, 0n);
+    const keys = { ...memoryKeyStore(), signatures: SIGNATURES };
+    const attempt = (): Promise<PlayerAccount> => enter(this.server, network, owner, keys, 0n);
+    // The sponsor opens accounts one at a time, so on a slow machine a request can time out in its queue.
+    this.player = await attempt().catch(attempt).catch(attempt);
     this.requests = 0;
   }
 

@@ -86,7 +86,10 @@ describe("a replica", () => {
     const [batch] = made as [ScriptedBatch];
     // The first segment has only deposits, so this fails in the second.
     const recovery = { recover: () => expect.fail("unavailable") };
-    const replica = new Replica({ ledger: new Ledger(crypto), crypto, digests, rules, recovery }, new MemoryJournal(first));
+    const replica = new Replica(
+      { ledger: new Ledger(crypto), crypto, digests, rules, recovery },
+      new MemoryJournal(first),
+    );
     const segments = batch.segments.map((each) => ({ ...each, claimed: NO_STATE }));
     expect(await replica.apply({ ...batch, segments }, batch.inputs)).to.nested.include({ "proof.segment": 0 });
     expect(await replica.apply(batch, batch.inputs).catch((error: Error) => error.message)).to.equal("unavailable");

@@ -76,7 +76,9 @@ describe("signatures of the ledger", () => {
     );
     await ofSequencer.recover(own);
     const [foreign, otherKey] = [itemOf(3), itemOf(1, player(4).key)];
-    const found = [foreign, own[0]!, otherKey, own[2]!].map(({ digest, signature }) => ofFollower.recover(digest, signature, () => false));
+    const found = [foreign, own[0]!, otherKey, own[2]!].map(({ digest, signature }) =>
+      ofFollower.recover(digest, signature, () => false),
+    );
     expect(readable(found)).to.deep.equal([...[3, 0, 4].map((number) => hexlify(player(number).address)), undefined]);
     expect(asked).to.deep.equal([...own, foreign, otherKey]);
   });

@@ -1,0 +1,38 @@
+import { expect } from "chai";
+import { impatient } from "../../../sdk/site/impatient";
+
+describe("an impatient read", () => {
+  function scene({ isHurried = true, hasNews = false }) {
+    const responses: ((value: string) => void)[] = [];
+    let onLate = (): void => undefined;
+    const late = new Promise<void>((resolve) => (onLate = resolve));
+    const source = () => new Promise<string>((resolve) => responses.push(resolve));
+    const { read, interrupt } = impatient(source, { isHurried: () => isHurried, hasNews: () => hasNews, onLate });
+    return { responses, late, interrupt, read: () => read().catch(() => "rejected") };
+  }
+
+  it("stops waiting when it is interrupted, and gives the result to a later call", async () => {
+    const { read, interrupt, responses, late } = scene({});
+    const first = read();
+    interrupt();
+    responses[0]?.("posted");
+    await late;
+    expect([await first, await read(), responses.length]).to.deep.equal(["rejected", "posted", 1]);
+  });
+
+  it("gets a result although the reader always has news", async () => {
+    const { read, responses, late } = scene({ hasNews: true });
+    expect([await read(), await read()]).to.deep.equal(["rejected", "rejected"]);
+    responses[0]?.("posted");
+    await late;
+    expect([await read(), responses.length]).to.deep.equal(["posted", 1]);
+  });
+
+  it("ignores an interruption while no game is running", async () => {
+    const { read, interrupt, responses } = scene({ isHurried: false });
+    const first = read();
+    interrupt();
+    responses[0]?.("posted");
+    expect(await first).to.equal("posted");
+  });
+});
