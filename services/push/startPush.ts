@@ -119,8 +119,7 @@ function rulesAt(origin: string): (gameId: bigint) => Promise<Rules | undefined>
     fetchMethod: (gameId) =>
       ask<GameWithRules>({ origin, fetcher: fetch }, `/games/${gameId}`).then(
         ({ code, callGas }) => rulesOfCode(code, callGas),
-        (error: ServerError) =>
-          error.code === "SERVER_UNAVAILABLE" || error.code === "RATE_LIMITED" ? Promise.reject(error) : undefined,
+        (error: ServerError) => (["UNKNOWN", "SAMPLES_ONLY"].includes(error.code) ? undefined : Promise.reject(error)),
       ),
   });
   return (gameId) => cache.fetch(gameId);

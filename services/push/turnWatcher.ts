@@ -102,8 +102,9 @@ export class TurnWatcher {
     const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);
     const seconds = Math.max(0, Math.min(session.moveSeconds, remaining));
     for (const { player, owner, nonce } of session.players) {
+      // While anyone may move, a player who already has is notified too. That must not suppress their next own turn.
       if (turn === ANYONE || turn === BigInt(player))
-        notify({ occasion: `move ${id} ${player} ${nonce}`, owner, message: { kind: "move", id }, seconds });
+        notify({ occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`, owner, message: { kind: "move", id }, seconds });
     }
   }
 }

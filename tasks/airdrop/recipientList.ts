@@ -18,6 +18,8 @@ export type ParsedList = { readonly entries: readonly AirdropEntry[] } | { reado
 interface Row {
   readonly line: number;
   readonly cells: readonly string[];
+  /** True in a list with semicolons, which spreadsheets write in locales where a point separates thousands. */
+  readonly mayGroupWithPoints: boolean;
 }
 
 /** The positions of the two columns that matter, and the number of columns. */
@@ -46,8 +48,8 @@ export function parseRecipientList(bytes: Uint8Array, unit: Unit): ParsedList {
   const hasHeading = first !== undefined && first.cells.length > 1 && !first.cells.some((cell) => /^[\d.-]/.test(cell));
   const columns = columnsOf(hasHeading ? first.cells : []);
   const [entries, bad, lineOf]: [AirdropEntry[], BadLine[], Map<string, number>] = [[], [], new Map()];
-  for (const { line, cells } of rows.slice(Number(hasHeading))) {
-    const read = entryOf(cells, columns, unit);
+  for (const { line, ...row } of rows.slice(Number(hasHeading))) {
+    const read = entryOf(row, columns, unit);
     const earlier = typeof read === "string" ? undefined : lineOf.get(read.account);
     if (typeof read === "string") bad.push({ line, reason: read });
     else if (earlier !== undefined) bad.push({ line, reason: `${read.account} is already listed on line ${earlier}` });
@@ -73,7 +75,7 @@ function rowsOf(bytes: Uint8Array): readonly Row[] | BadLine {
   try {
     parse(text.replaceAll(/\r\n?/g, "\n"), {
       ...{ delimiter, trim: true, relax_column_count: true },
-      on_record: (cells, { lines }) => void (cells.some(Boolean) && rows.push({ line: lines, cells })),
+      on_record: (cells, { lines }) => void (cells.some(Boolean) && rows.push({ line: lines, cells, mayGroupWithPoints: delimiter === ";" })),
     });
     return rows;
   } catch (error) {
@@ -93,7 +95,7 @@ function columnsOf(heading: readonly string[]): Columns {
 }
 
 /** Returns a row's entry, or the reason why it is invalid. */
-function entryOf(cells: readonly string[], columns: Columns, unit: Unit): AirdropEntry | string {
+function entryOf({ cells, mayGroupWithPoints }: Omit<Row, "line">, columns: Columns, unit: Unit): AirdropEntry | string {
   const [address = "", amount = ""] = [cells[columns.account], cells[columns.amount]];
   if (cells.length !== columns.count)
     return `expected ${columns.count} columns, with an address and an amount, but found ${cells.length}`;
@@ -107,6 +109,8 @@ function entryOf(cells: readonly string[], columns: Columns, unit: Unit): Airdro
   if (account === ZeroAddress) return "the zero address cannot be a recipient";
   if (/^[\d.,]+e[+-]?\d+$/i.test(amount))
     return `"${amount}" may have been rounded by a spreadsheet: format the column as text, and export it again`;
+  if (mayGroupWithPoints && /^[1-9]\d{0,2}\.\d{3}$/.test(amount))
+    return `"${amount}" is ambiguous: remove the point if it separates thousands, or add a zero if it starts decimals`;
   if (unit === "wei" && !/^\d{1,40}$/.test(amount)) return `"${amount}" is not a whole number of wei`;
   if (!/^\d{1,40}(\.\d{1,18})?$/.test(amount))
     return `"${amount}" is not a valid amount: use a number such as 1200.5, with no separators and at most 18 decimals`;

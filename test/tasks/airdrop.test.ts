@@ -121,6 +121,7 @@ describe("airdrop tasks", () => {
         [`${ALICE},1.5`, "whole number of wei", "wei"],
         [`${ALICE},1`, "--unit gwei", "gwei"],
         [`${ALICE};12,5`, "no separators"],
+        [`${ALICE};1.000`, "is ambiguous"],
         [`${ALICE},1,000`, "expected 2 columns"],
         [`${ALICE},1E+21`, "format the column as text"],
         [`address,balance,amount\n${ALICE},1,2`, "expected 2 columns"],

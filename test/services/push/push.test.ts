@@ -13,7 +13,7 @@ import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { parseSession, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import type { Rules } from "../../../sdk/rules/rules";
+import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { invitationCalls } from "../../../services/push/invitationCalls";
 import { isPushEndpoint } from "../../../services/push/pushEndpoint";
 import { addPushRoutes } from "../../../services/push/pushRoutes";
@@ -297,6 +297,19 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
         }
         expect(await store.watched(10)).to.deep.equal([]);
+      });
+
+      it("reports a player's own turn as a new occasion after a turn that was open to everyone", async () => {
+        const occasions = new Set<string>();
+        const [api, notify] = [{ session: () => sessionAfter([]) }, ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion)];
+        for (const turn of [ANYONE, 0n, 0n]) {
+          const rulesOf = async () => Object.assign(Object.create(rules), { turn: async () => turn });
+          turns = new TurnWatcher({ store, api, clock, log, rulesOf, notify });
+          await turns.reload();
+          turns.changed(["table:7"]);
+          await stepAfter(PATIENCE_MS);
+        }
+        expect(occasions.size).to.equal(2);
       });
 
       it("with a wager is never displaced by free tables", async () => {

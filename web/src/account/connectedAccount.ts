@@ -79,6 +79,8 @@ effect(() => {
   const follow = async (): Promise<void> => {
     const [selected] = await askWallet<readonly string[]>(provider, "eth_accounts").catch(() => []);
     if (!isFollowed || selected === undefined || getAddress(selected) === address) return;
+    // The subscription belongs to the previous account.
+    void import("./notifications").then(({ turnOffNotifications }) => turnOffNotifications());
     forget();
     remember({ address: getAddress(selected), wallet: id });
   };

@@ -77,15 +77,12 @@ export async function turnOffNotifications(): Promise<void> {
 }
 
 /**
- * If notifications are on, renews the subscription and asks the site to watch a table. It never rejects, because a game
- * does not depend on notifications.
+ * Renews this browser's subscription if it has one, and asks the site to watch a table, because the player may have
+ * subscribed on another device. It never rejects, because a game does not depend on notifications.
  */
 export async function notifyOfTurns(player: PlayerAccount, table: number): Promise<void> {
-  try {
-    if ((await currentSubscription()) === undefined) return;
-    await subscribe(player);
-    await watchTable(table);
-  } catch {
-    // The player still has the table's own alerts.
-  }
+  await currentSubscription()
+    .then((subscription) => subscription && subscribe(player))
+    .catch(() => undefined);
+  await watchTable(table).catch(() => undefined);
 }
