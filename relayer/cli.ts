@@ -7,6 +7,7 @@ import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
+import { addMoveCommand } from "../runtime/move/moveCommand";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
 
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -37,6 +38,8 @@ async function doctor(config: RelayerConfig): Promise<number> {
   };
   const { signal } = new AbortController();
   warnings.push(...(await (await import("./app/hardForks")).forkWarnings(config.chains, signal)));
+  const { logDatabaseWarnings } = await import("./app/doctor/logDatabaseWarnings");
+  warnings.push(...(await logDatabaseWarnings(config.rollup?.sequencer?.postgres)));
   return reportFindings(await diagnose(config, keys, signal), warnings);
 }
 
@@ -234,5 +237,6 @@ addBackupCommands(program, {
   name: "relayer",
   plan: async (config) => (await import("./app/relayerData")).relayerBackupPlan(config, process.env),
 });
+addMoveCommand(program, async (config) => (await import("./app/relayerMoves")).planRelayerMove(config, process.env));
 program.addCommand(keysCommand());
 runCommand(program);

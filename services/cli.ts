@@ -3,6 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
 import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
@@ -66,9 +67,9 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   const warnings = [...originWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
-  const { doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
+  const { databaseWarnings, doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
   const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
-  warnings.push(...sharedEndpointWarnings(site));
+  warnings.push(...sharedEndpointWarnings(site), ...(await databaseWarnings(site)));
   warnings.push(...(await import("../relayer/app/doctor/providerWarnings")).providerWarnings(site.chains));
   warnings.push(...(await (await import("../relayer/app/hardForks")).forkWarnings(site.chains, signal)));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
@@ -84,6 +85,10 @@ addBackupCommands(program, {
   plan: async (config) => (await import("./supervisor/siteData")).siteBackupPlan(loadSiteConfig(config, process.env)),
   restored: async (config) => (await import("./supervisor/siteData")).finishSiteRestore(config),
 });
+
+addMoveCommand(program, async (config) =>
+  (await import("./supervisor/siteMoves")).planSiteMove(loadSiteConfig(config, process.env)),
+);
 
 program
   .command("private")

@@ -21,6 +21,7 @@ export const COMMANDS = {
     game: [...HARDHAT, "tools/bench/game.ts"],
     channel: [...PLAIN, "tools/bench/channel.ts"],
     layer2: [...HARDHAT, "tools/bench/layer2.ts"],
+    failover: [...PLAIN, "tools/bench/failover.ts"],
     relay: [...PLAIN, "tools/bench/relay.ts"],
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     indexer: [...PLAIN, "tools/bench/indexer.ts"],

@@ -80,7 +80,8 @@ export const absentDatabase = (location: StoreLocation): readonly string[] =>
       ]
     : [];
 
-function withoutPassword(text: string): string {
+/** Returns a PostgreSQL URL in the form in which it may be printed. */
+export function withoutPassword(text: string): string {
   const url = new URL(text);
   url.password = "";
   for (const name of ["password", "sslpassword"]) if (url.searchParams.has(name)) url.searchParams.delete(name);

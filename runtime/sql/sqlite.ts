@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import { Kysely, SqliteDialect, SqliteDriver, type SqliteDatabase } from "kysely";
 import LibsqlDatabase from "libsql";
 import { isBusy } from "../files/fileLock";
+import { requireNotMoved } from "../files/movedData";
 import { requireUsable } from "../files/unusableFile";
 import type { SqlEngine } from "./sqlEngine";
 
@@ -45,8 +46,9 @@ class ImmediateDriver extends SqliteDriver {
 /** Returns the paths of a SQLite database file and of the `-wal` and `-shm` files that exist while it is open. */
 export const sqliteFiles = (path: string): [string, string, string] => [path, `${path}-wal`, `${path}-shm`];
 
-/** Opens or creates a SQLite file; commits survive a power failure. */
+/** Opens or creates a SQLite file; commits survive a power failure. Throws DATA_MOVED if PostgreSQL has replaced it. */
 export function openSqlite<Tables>(path: string): SqlEngine<Tables> {
+  requireNotMoved(path);
   mkdirSync(dirname(path), { recursive: true });
   const database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
   for (const pragma of ["journal_mode = WAL", "synchronous = FULL", "foreign_keys = ON"]) database.pragma(pragma);
@@ -55,6 +57,7 @@ export function openSqlite<Tables>(path: string): SqlEngine<Tables> {
 
 /** Opens an existing SQLite file read-only, without creating companion files. */
 export function readSqlite<Tables>(path: string): SqlEngine<Tables> {
+  requireNotMoved(path);
   for (const file of sqliteFiles(path).filter(existsSync)) requireUsable("read", file);
   // If there is no WAL file, no process has the database open, and a normal read would create one owned by this user.
   const mode = existsSync(`${path}-wal`) ? "mode=ro" : "immutable=1";

@@ -29,6 +29,11 @@ import { requireSeparateOrigins } from "./siteOrigins";
 
 /** The entries of a site's directory that belong to no service. `siteData.ts` lists everything that a site stores. */
 export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy: "proxy" } as const;
+/** The SQLite file of each service in a site's directory. `siteMoves.ts` lists those that PostgreSQL can replace. */
+export const SQLITE_FILES = {
+  ...{ sequencer: "sequencer/store.sqlite", sponsor: "sponsor/store.sqlite", keeper: "keeper/store.sqlite" },
+  ...{ indexer: "indexer/indexer.sqlite", nostr: "nostr/chat.sqlite", identity: "identity/identity.sqlite" },
+} as const;
 
 const LOOPBACK = "127.0.0.1";
 const PORT = "expected a port from 1 to 65535";
@@ -183,7 +188,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
     chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
     totalCallsPerSecond: visitorRpc.totalCallsPerSecond,
-    store: shared ?? { sqlite: join(directory, "indexer/indexer.sqlite") },
+    store: shared ?? { sqlite: join(directory, SQLITE_FILES.indexer) },
     directory: join(directory, "indexer"),
   };
   const sponsor = {
@@ -208,11 +213,11 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     assets: chains[0].deploymentFile.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
-    store: shared ?? { sqlite: join(directory, "nostr/chat.sqlite") },
+    store: shared ?? { sqlite: join(directory, SQLITE_FILES.nostr) },
   };
   const identity = {
     ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
-    ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
+    ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, SQLITE_FILES.identity) } },
   };
   const web = {
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: sequencer !== undefined },
@@ -326,7 +331,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     name: "sequencer" | "sponsor" | "keeper",
     given: z.output<typeof ownSequencer> | Pick<SiteFile["sponsor"], "sender">,
     { host, port }: Listening,
-    store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
+    store: ConfigFile["store"] = { sqlite: join(directory, SQLITE_FILES[name]) },
   ): RelayerConfig => {
     const sequencer =
       "batch" in given ? { ...given, origin: file.origin, directory: join(directory, name, "log") } : undefined;

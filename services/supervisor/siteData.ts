@@ -11,9 +11,11 @@ import {
   type DataItem,
 } from "../../runtime/backup/dataItems";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
+import { movedMarker } from "../../runtime/files/movedData";
 import { filesData } from "../files/filesData";
 import { indexerData } from "../indexer/indexerData";
 import { SITE_FILES, siteSchema, type SiteConfig } from "./siteConfig";
+import { siteMoves } from "./siteMoves";
 
 /** Lists everything that a site stores. The paths come from the configuration that its services start with. */
 export function siteData(site: SiteConfig): readonly DataItem[] {
@@ -29,6 +31,7 @@ export function siteData(site: SiteConfig): readonly DataItem[] {
     ...database(nostr.store),
     ...database(site.identity.store),
     ...filesData(site.files),
+    ...siteMoves(site).map(({ path }) => plainFiles(movedMarker(path))),
     // The reverse proxy obtains a new certificate.
     rebuildable(join(directory, SITE_FILES.proxy)),
   ];

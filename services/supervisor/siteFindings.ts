@@ -10,14 +10,17 @@ import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
 import { layer2Findings } from "../../relayer/app/doctor/layer2Findings";
+import { logDatabaseWarnings } from "../../relayer/app/doctor/logDatabaseWarnings";
 import { listedFinding, transactionFinding, typedDataFinding } from "../../relayer/app/doctor/remoteKeyFindings";
 import { fallbackWarnings } from "../../relayer/app/hardForks";
 import type { KeyOptions } from "../../runtime/config/keystore";
+import { requireMoved } from "../../runtime/files/movedData";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteConfig } from "./siteConfig";
+import { siteMoves } from "./siteMoves";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
 
@@ -43,7 +46,27 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
         .map(({ name }) => name)
         .join(", "),
     ),
+    ...movedFindings(site),
   ]);
+}
+
+/** Checks that a site with PostgreSQL has left no data behind in the files that it used before. */
+function movedFindings(site: SiteConfig): readonly Promise<Finding>[] {
+  const paths = siteMoves(site).map(({ path }) => path);
+  const check = async (): Promise<string> => {
+    requireMoved(paths);
+    return "no data is left in files";
+  };
+  return paths.length === 0 ? [] : [find("site", "has moved to PostgreSQL", "npm run site -- move-to-postgres", check)];
+}
+
+/** Returns warnings about the sequencer's database, including whether the public services can write to it. */
+export function databaseWarnings({ sequencer, indexer, sponsor }: SiteConfig): Promise<readonly string[]> {
+  const [shared, sponsors] = [indexer, sponsor.relayer].map(({ store }) => ("postgres" in store ? store.postgres : ""));
+  return logDatabaseWarnings(sequencer?.rollup?.sequencer?.postgres, {
+    ...(shared && { postgres: shared }),
+    ...(sponsors && sponsors !== shared && { "sponsor.postgres": sponsors }),
+  });
 }
 
 /** Returns a warning for each chain whose visitors use the same RPC endpoint as the site's own work. */

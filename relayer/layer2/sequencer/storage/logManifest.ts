@@ -1,6 +1,7 @@
 import { open, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
+import { requireNotMoved } from "../../../../runtime/files/movedData";
 import { unlessMissing } from "../../../../runtime/files/unlessMissing";
 import { RelayerError } from "../../../../runtime/errors";
 import { toJson } from "../../../../runtime/json";
@@ -55,6 +56,7 @@ export const filesOf = ({ files, checkpoints }: Manifest): readonly string[] => 
 export async function readManifest(
   directory: string,
 ): Promise<{ readonly manifest: Manifest; readonly text: string } | undefined> {
+  requireNotMoved(join(directory, MANIFEST));
   const text = await unlessMissing(readFile(join(directory, MANIFEST), "utf8"));
   if (text === undefined) return undefined;
   requireKnownJson(`The sequencer's log in ${directory}`, text, VERSION);

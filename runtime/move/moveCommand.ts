@@ -1,0 +1,17 @@
+import type { Command } from "commander";
+import type { Move } from "./moveToPostgres";
+
+/**
+ * Adds the command `move-to-postgres` to a program.
+ * @param plan Loads a configuration file, and lists the local data that its databases replace.
+ */
+export function addMoveCommand(program: Command, plan: (config: string) => Promise<readonly Move[]>): void {
+  program
+    .command("move-to-postgres")
+    .description("copy the data in files and SQLite to the configured PostgreSQL databases, while the program is stopped")
+    .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
+    .action(async ({ config }: { readonly config: string }) => {
+      const { moveToPostgres } = await import("./moveToPostgres");
+      await moveToPostgres(await plan(config), (line) => void process.stdout.write(`${line}\n`));
+    });
+}
