@@ -1137,6 +1137,93 @@ tests:
       - eval_time: 1h
         alertname: Layer2ThreadEnded
         exp_alerts: []
+  - name: SequencerHasNoLeader fires, and not for a takeover
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="SequencerHasNoLeader",check="failover",chain="56"}
+        values: _ 1 stale _x6 1x25
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SequencerHasNoLeader
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SequencerHasNoLeader
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: SequencerHasNoLeader, check: failover, chain: "56" }
+            exp_annotations:
+              summary: No sequencer process is serving players
+              runbook: docs/guides/operate/runbook.md#sequencerhasnoleader
+  - name: SequencerHasNoStandby fires, and not for a restart
+    interval: 1m
+    input_series:
+      - series: relayer_problem{problem="SequencerHasNoStandby",check="failover",chain="56"}
+        values: 1x4 stale _x6 1x25
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SequencerHasNoStandby
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SequencerHasNoStandby
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: SequencerHasNoStandby, check: failover, chain: "56" }
+            exp_annotations:
+              summary: No standby is ready to take over from the sequencer
+              runbook: docs/guides/operate/runbook.md#sequencerhasnostandby
+  - name: SequencerStandbyLags fires, and not while a standby starts
+    interval: 1m
+    input_series:
+      - series: relayer_l2_standby_lag_seconds{instance="b"}
+        values: 0+60x4 0x10 0+20x20
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SequencerStandbyLags
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SequencerStandbyLags
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: b }
+            exp_annotations:
+              summary: A standby is not keeping up with the sequencer's log
+              runbook: docs/guides/operate/runbook.md#sequencerstandbylags
+  - name: SequencerLostFrames fires at once, and until the process restarts
+    interval: 1m
+    input_series:
+      - series: relayer_l2_log_frames_lost_total{instance="a"}
+        values: 0x9 1x120 0x10
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: SequencerLostFrames
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: SequencerLostFrames
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: The database has lost transactions that the sequencer acknowledged
+              runbook: docs/guides/operate/runbook.md#sequencerlostframes
+      - eval_time: 2h
+        alertname: SequencerLostFrames
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: The database has lost transactions that the sequencer acknowledged
+              runbook: docs/guides/operate/runbook.md#sequencerlostframes
+      - eval_time: 135m
+        alertname: SequencerLostFrames
+        exp_alerts: []
+  - name: BatchesNotPosted does not fire for a deposed leader
+    interval: 1m
+    input_series:
+      - series: relayer_l2_batch{instance="a",stage="sealed"}
+        values: 6x60
+      - series: relayer_l2_batch{instance="a",stage="posted"}
+        values: 4x60
+      - series: relayer_l2_leader{instance="a"}
+        values: 0x60
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: BatchesNotPosted
+        exp_alerts: []
   - name: SequencerFails fires
     interval: 1m
     input_series:

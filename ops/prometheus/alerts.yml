@@ -501,7 +501,8 @@ groups:
           runbook: docs/guides/operate/runbook.md#sequencercannotpost
       - alert: BatchesNotPosted
         expr: >-
-          (relayer_l2_batch{stage="sealed"} - on (instance) relayer_l2_batch{stage="posted"}) > 0
+          ((relayer_l2_batch{stage="sealed"} unless on (instance, service) relayer_l2_leader == 0)
+          - on (instance) relayer_l2_batch{stage="posted"}) > 0
           and on (instance) changes(relayer_l2_batch{stage="posted"}[15m]) == 0
         for: 5m
         labels:
@@ -533,6 +534,41 @@ groups:
         annotations:
           summary: "The sequencer is repeatedly failing with {{ $labels.code }}"
           runbook: docs/guides/operate/runbook.md#sequencerfails
+      - alert: SequencerHasNoLeader
+        expr: >-
+          relayer_problem{problem="SequencerHasNoLeader"} == 1
+        for: 90s
+        labels:
+          severity: critical
+        annotations:
+          summary: "No sequencer process is serving players"
+          runbook: docs/guides/operate/runbook.md#sequencerhasnoleader
+      - alert: SequencerHasNoStandby
+        expr: >-
+          relayer_problem{problem="SequencerHasNoStandby"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No standby is ready to take over from the sequencer"
+          runbook: docs/guides/operate/runbook.md#sequencerhasnostandby
+      - alert: SequencerStandbyLags
+        expr: >-
+          relayer_l2_standby_lag_seconds > 30
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A standby is not keeping up with the sequencer's log"
+          runbook: docs/guides/operate/runbook.md#sequencerstandbylags
+      - alert: SequencerLostFrames
+        expr: >-
+          relayer_l2_log_frames_lost_total > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The database has lost transactions that the sequencer acknowledged"
+          runbook: docs/guides/operate/runbook.md#sequencerlostframes
       - alert: ChallengeMissed
         expr: >-
           increase(relayer_challenges_missed_total[1h]) > 0

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { balanceCheck, type BalanceDeps } from "../../relayer/app/checks/balanceCheck";
 import { MIN_FREE_BYTES, dataDirectories, diskChecks } from "../../relayer/app/checks/diskChecks";
+import { failoverChecks } from "../../relayer/app/checks/failoverCheck";
 import { rollupCheck, sequencerCheck } from "../../relayer/app/checks/rollupChecks";
 import { quorumCheck, signerSetCheck } from "../../relayer/app/checks/signerSetChecks";
 import { runCheck, type StateCheck } from "../../relayer/app/checks/stateCheck";
@@ -50,6 +51,7 @@ export function checkFindings(site: SiteConfig, signal: AbortSignal): Promise<re
       : [
           ofKey("sequencer", "bond", sequencer.sender, (account) => sequencerCheck(access, rollup.address, account)),
           balanceOf("sequencer", sequencer.sender, sequencer.store),
+          ...failoverChecks(sequencer),
         ]),
     balanceOf("sponsor", sponsor.relayer.sender, sponsor.relayer.store),
     ...(keeper === undefined ? [] : [balanceOf("keeper", keeper.sender, { sqlite: keeper.sqlite })]),

@@ -30,7 +30,9 @@ async function measureFaults(database: ReplicatedPostgres, name: string, account
   const cluster = new Cluster(rollup, database, name);
   let load: Load | undefined;
   try {
-    await Promise.all(["a", "b"].map((node) => cluster.addNode(node)));
+    // The posting key has posted the first batch, so whichever process leads first needs the operator's confirmation.
+    await Promise.all(["a", "b"].map((node) => cluster.addNode(node, { takeOver: true })));
+    for (const node of cluster.nodes) cluster.configure(node);
     await cluster.startProxy();
     await cluster.roles();
     load = new Load(cluster);

@@ -2,6 +2,7 @@ import type { RelayerConfig } from "../../config/config";
 import type { ChainAccess } from "../chainAccess";
 import { balanceCheck, type BalanceDeps } from "./balanceCheck";
 import { dataDirectories, diskChecks } from "./diskChecks";
+import { failoverChecks } from "./failoverCheck";
 import { livenessCheck } from "./livenessCheck";
 import { rollupCheck, sequencerCheck } from "./rollupChecks";
 import { quorumCheck, signerSetCheck } from "./signerSetChecks";
@@ -34,5 +35,5 @@ export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): re
       checks.push(sequencerCheck(access, config.rollup.address, sender));
     }
   }
-  return [...checks, ...diskChecks(dataDirectories(config))];
+  return [...checks, ...failoverChecks(config), ...diskChecks(dataDirectories(config))];
 }

@@ -20,6 +20,8 @@ export const PROBLEMS = [
   "RollupFrozen",
   "RollupOverdue",
   "SequencerCannotPost",
+  "SequencerHasNoLeader",
+  "SequencerHasNoStandby",
 ] as const;
 
 export interface Problem {

@@ -58,9 +58,12 @@ export class Load {
   private readonly players: readonly Promise<void>[];
   private isStopped = false;
 
-  /** @param first The first of the `LOAD_PLAYERS` players to use. None of them may have sent a transfer yet. */
+  /**
+   * @param target It can be replaced while the load runs.
+   * @param first The first of the `LOAD_PLAYERS` players to use. None of them may have sent a transfer yet.
+   */
   constructor(
-    private readonly target: LoadTarget,
+    public target: LoadTarget,
     first = 0,
   ) {
     this.players = Array.from({ length: LOAD_PLAYERS }, (_, at) =>

@@ -21,8 +21,8 @@ export interface SequencerNode extends RelayerProcess {
   configure(settings: NodeSettings): void;
   /** Returns true if a route responds with 200. A paused process counts as not responding. */
   serves(path: string): Promise<boolean>;
-  /** Returns the sum of the samples whose line starts with `series`, or 0 if the process does not respond. */
-  metric(series: string): Promise<number>;
+  /** Returns the sum of the samples that have a name and labels, or 0 if the process does not respond. */
+  metric(name: string, ...labels: string[]): Promise<number>;
   /** Returns its whole log output. */
   output(): string;
 }
@@ -57,8 +57,8 @@ export async function startSequencerNode(
     ...process,
     configure: (changed) => writeFileSync(process.config, yamlOf(changed)),
     serves: async (path) => (await get(path)) !== undefined,
-    async metric(series) {
-      const samples = (await get("/metrics"))?.split("\n").filter((line) => line.startsWith(series)) ?? [];
+    async metric(...parts) {
+      const samples = (await get("/metrics"))?.split("\n").filter((line) => parts.every((part) => line.includes(part)) && line[0] !== "#") ?? [];
       return samples.reduce((sum, line) => sum + Number(line.split(" ").at(-1)), 0);
     },
     output: () => readFileSync(join(directory, "relayer.log"), "utf8"),

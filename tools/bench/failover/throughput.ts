@@ -33,7 +33,7 @@ class Flooded {
     const began = performance.now();
     const last = Math.max(...(await Promise.all(signed.map((own) => this.send(own)))));
     const seconds = (performance.now() - began) / 1_000;
-    await until(async () => (await node.metric('relayer_l2_batch{stage="executed"}')) >= last, node.output);
+    await until(async () => (await node.metric("relayer_rollup_batch", 'state="applied"')) >= last, node.output);
     return Math.round((CLIENTS * requests * IN_REQUEST) / seconds);
   }
 
@@ -60,7 +60,7 @@ export async function measureThroughput(database: ReplicatedPostgres, transfers:
   const start = async (name: string, sequencer: object): Promise<Flooded> => {
     const rollup = await startSeededRollup(PLAYERS);
     stops.unshift(rollup.stop);
-    const node = await startSequencerNode(rollup, name, { sequencer });
+    const node = await startSequencerNode(rollup, name, { sequencer: { ...sequencer, takeOver: true } });
     stops.unshift(node.kill);
     const flooded = new Flooded(rollup, node);
     // The first round lets the engine compile the code.

@@ -1,0 +1,193 @@
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { sql } from "kysely";
+import { failoverChecks } from "../../../relayer/app/checks/failoverCheck";
+import { lockDirectory } from "../../../relayer/layer2/sequencer/storage/directoryLock";
+import { logScope } from "../../../relayer/layer2/sequencer/storage/logPort";
+import { LOANS, readManifest } from "../../../relayer/layer2/sequencer/storage/logManifest";
+import { WriteAheadLog } from "../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { Store } from "../../../relayer/store/store";
+import { movedMarker } from "../../../runtime/files/movedData";
+import { moveToPostgres } from "../../../runtime/move/moveToPostgres";
+import { migrate } from "../../../runtime/sql/migrate";
+import { openEngine } from "../../../runtime/sql/openEngine";
+import type { SqlEngine, StoreLocation } from "../../../runtime/sql/sqlEngine";
+import { openSqlite } from "../../../runtime/sql/sqlite";
+import { IDENTITY_SCHEMA } from "../../../services/identity/records";
+import { indexerSchema } from "../../../services/indexer/indexerStore";
+import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
+import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
+import type { SiteConfig } from "../../../services/supervisor/siteConfig";
+import { siteData } from "../../../services/supervisor/siteData";
+import { databaseWarnings, machineFindings } from "../../../services/supervisor/siteFindings";
+import { planSiteMove } from "../../../services/supervisor/siteMoves";
+import { writeDeploymentFile } from "../../support/deploymentFile";
+import { codeOf } from "../../support/expectError";
+import { accountOf } from "../../support/localAccounts";
+import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const CONTRACTS = ["Rollup", "RollupVault", "ValidatorRegistry", "GameAssets", "GameQuests"];
+/** More rows than one statement copies. */
+const ORDERS = 450;
+const ORDER_ROWS = Array.from({ length: ORDERS }, (_, id) => `('order', '${id}', '{"名":"''${id}"}')`).join();
+
+/** For each service, its store, the statements that fill it, and a query that returns what must survive. */
+const DATA = [
+  [(site) => site.indexer, [`insert into indexer_entities values ${ORDER_ROWS}`], "select * from indexer_entities order by id"],
+  [(site) => site.nostr, ["update nostr_count set number = 9007199254740993"], "select * from nostr_count"],
+  [(site) => site.identity, ["insert into identity_secrets values (1, 'secret')"], "select * from identity_secrets"],
+  [(site) => site.sponsor.relayer, ["insert into sponsor_gifts values ('0xada')"], "select * from sponsor_gifts"],
+  [
+    (site) => site.sequencer!,
+    [
+      "insert into accounts (chain_id, sender) values (56, '0xbob')",
+      "insert into transactions values (56, '0xbob', 'batch', '0x', '0x', '0', 1, 7, 'pending', null, null, null, null, 1)",
+    ],
+    "select * from transactions",
+  ],
+] satisfies [(site: SiteConfig) => { readonly store: StoreLocation }, string[], string][];
+
+async function using<Result>(store: StoreLocation, use: (engine: SqlEngine) => Promise<Result>): Promise<Result> {
+  const engine = openEngine<unknown>(store, () => undefined);
+  return use(engine).finally(() => engine.close());
+}
+const query = (store: StoreLocation, text: string) =>
+  using(store, async ({ db }) => (await sql.raw(text).execute(db)).rows);
+const contentOf = (site: SiteConfig) => Promise.all(DATA.map(([of, , select]) => query(of(site).store, select)));
+const logOf = (site: SiteConfig): string => site.sequencer!.rollup!.sequencer!.directory;
+const move = async (site: SiteConfig) => moveToPostgres(planSiteMove(site), () => undefined);
+
+describe("Moving a site to PostgreSQL", () => {
+  let server: LocalPostgres;
+  let template: SiteConfig;
+  let [databases, deployment] = [0, ""];
+
+  function configured(folder: string, postgres?: string, ofSequencer?: string): SiteConfig {
+    const sender = (index: number) => ({ privateKey: accountOf(index).privateKey });
+    const services = { sponsor: { sender: sender(2) }, sequencer: { sender: sender(1), postgres: ofSequencer } };
+    return siteOf({ chains: [hardhatChain(deployment, "http://127.0.0.1:1")], postgres, ...services }, folder);
+  }
+
+  /** Returns both configurations of a site whose files are a copy of the template's, as a crash would leave them. */
+  async function stoppedSite() {
+    const folder = temporaryFolder("site-");
+    const urls = [await server.createDatabase(`site${++databases}`), await server.createDatabase(`log${databases}`)];
+    const [onFiles, onPostgres] = [configured(folder), configured(folder, ...urls)];
+    cpSync(template.directory, onFiles.directory, { recursive: true });
+    return { folder, onFiles, onPostgres, paths: planSiteMove(onPostgres).map(({ path }) => path) };
+  }
+
+  before(async () => {
+    server = await startPostgres();
+    const addresses = CONTRACTS.map((name, at) => [name, `0x${`${at + 1}`.repeat(40)}`] as const);
+    deployment = writeDeploymentFile(31_337, Object.fromEntries(addresses));
+    template = configured(temporaryFolder("site-"));
+    const { indexer, nostr, identity, sponsor, sequencer, chains, rollup } = template;
+    for (const { store } of [sponsor.relayer, sequencer!]) await (await Store.open(store)).close();
+    await using(indexer.store, (engine) => migrate(engine, indexerSchema("sqlite")));
+    await using(nostr.store, (engine) => migrate(engine, NOSTR_SCHEMA));
+    await using(identity.store, (engine) => migrate(engine, IDENTITY_SCHEMA));
+    await using(sponsor.relayer.store, (engine) => migrate(engine, SPONSOR_SCHEMA));
+    for (const [of, statements] of DATA) for (const statement of statements) await query(of(template).store, statement);
+    //LOG
+  });
+  after(() => server.stop());
+
+  it("covers every file that a database replaces", async () => {
+    const { onFiles, onPostgres, paths } = await stoppedSite();
+    const local = (site: SiteConfig) => siteData(site).flatMap((item) => ("path" in item && item.copy ? [item.path] : []));
+    const replaced = local(onFiles).filter((path) => !local(onPostgres).includes(path));
+    expect(replaced.filter((path) => !path.startsWith(logOf(onFiles)))).to.have.members(paths.slice(0, -1));
+  });
+
+  it("copies all data, and then lets only the new configuration start", async () => {
+    const { onFiles, onPostgres, paths } = await stoppedSite();
+    const isMoved = async () => (await machineFindings(onPostgres)).find(({ check }) => check.includes("moved"))?.ok;
+    expect(await isMoved()).to.equal(false);
+    await move(onPostgres);
+    expect(await contentOf(onPostgres)).to.deep.equal(await contentOf(template));
+    expect(await isMoved()).to.equal(true);
+    for (const [of] of DATA) expect(await codeOf(query(of(onFiles).store, "select 1"))).to.equal("DATA_MOVED");
+    rmSync(paths.at(-1)!);
+    expect(await codeOf(readManifest(logOf(onFiles)))).to.equal("DATA_MOVED");
+  });
+
+  it("can be repeated after an interruption, and changes nothing once the site has used the database", async () => {
+    const { onPostgres, paths } = await stoppedSite();
+    await move(onPostgres);
+    for (const path of paths.slice(1)) rmSync(movedMarker(path));
+    await move(onPostgres);
+    expect(paths.map(movedMarker).every(existsSync)).to.equal(true);
+    await query(onPostgres.nostr.store, "update nostr_count set number = 1");
+    await move(onPostgres);
+    expect(await query(onPostgres.nostr.store, "select number from nostr_count")).to.deep.equal([{ number: 1n }]);
+  });
+
+  it("replaces no other data in a database", async () => {
+    const { onPostgres, paths } = await stoppedSite();
+    await move(onPostgres);
+    const changes = [
+      [onPostgres.identity.store, paths[2]!, "update identity_secrets set secrets = 'newer'"],
+      [onPostgres.sequencer!.store, paths.at(-1)!, "delete from sequencer_loans"],
+    ] as const;
+    for (const [store, path, statement] of changes) {
+      rmSync(movedMarker(path));
+      await query(store, statement);
+      const before = await contentOf(onPostgres);
+      expect(await codeOf(move(onPostgres))).to.equal("MOVE_FAILED");
+      expect([existsSync(movedMarker(path)), await contentOf(onPostgres)]).to.deep.equal([false, before]);
+      rmSync(path);
+    }
+  });
+
+  it("marks nothing while the log is locked or a database is open, even if it is idle", async () => {
+    const { onFiles, onPostgres, paths } = await stoppedSite();
+    const lock = lockDirectory(logOf(onFiles));
+    expect(await codeOf(move(onPostgres).finally(() => lock.release()))).to.equal("LOG_LOCKED");
+    const chat = openSqlite(paths[1]!);
+    await sql`select * from nostr_count`.execute(chat.db);
+    expect(await codeOf(move(onPostgres).finally(() => chat.close()))).to.equal("MOVE_FAILED");
+    expect(paths.map(movedMarker).some(existsSync)).to.equal(false);
+  });
+
+  it("leaves the files usable if a database is unreachable or is shared with the sequencer", async () => {
+    const { folder, onFiles } = await stoppedSite();
+    const url = await server.createDatabase("shared");
+    for (const ofSequencer of [url, "postgres://sequencer@127.0.0.1:1/sequencer"])
+      expect(await codeOf(move(configured(folder, url, ofSequencer)))).to.equal("MOVE_FAILED");
+    expect(await contentOf(onFiles)).to.deep.equal(await contentOf(template));
+  });
+
+  it("does not leave a table behind that it does not know", async () => {
+    const { onFiles, onPostgres } = await stoppedSite();
+    const other = configured(temporaryFolder("site-"));
+    await query(other.nostr.store, "create table unknown (id bigint)");
+    rmSync(join(onFiles.directory, "nostr"), { recursive: true });
+    cpSync(other.directory, onFiles.directory, { recursive: true });
+    expect(await codeOf(move(onPostgres))).to.equal("MOVE_FAILED");
+  });
+
+  it("is followed by warnings about a missing replica, a shared role, and a missing leader or standby", async () => {
+    const { folder, onPostgres } = await stoppedSite();
+    await move(onPostgres);
+    const { store, rollup } = onPostgres.sequencer!;
+    expect(await databaseWarnings(onPostgres)).to.have.lengthOf(2);
+    await query(store, "create role services login");
+    const separate = configured(folder, "postgres://services@127.0.0.1/site", rollup!.sequencer!.postgres);
+    expect(await databaseWarnings(separate)).to.have.lengthOf(1);
+    await query(store, "grant relayer to services");
+    expect(await databaseWarnings(separate)).to.have.lengthOf(2);
+
+    const [check] = failoverChecks(onPostgres.sequencer!);
+    const problems = async () => (await check!.read(new AbortController().signal)).problems.map(({ name }) => name);
+    expect(await problems()).to.deep.equal(["SequencerHasNoLeader", "SequencerHasNoStandby"]);
+    await query(store, "update sequencer_leases set holder = 'a', expires_at = now() + interval '1 hour'");
+    expect(await problems()).to.deep.equal(["SequencerHasNoStandby"]);
+    await query(store, "insert into sequencer_standbys select scope, 'b', expires_at from sequencer_leases");
+    await query(store, "update sequencer_leases set expires_at = now()");
+    expect(await problems()).to.deep.equal(["SequencerHasNoLeader"]);
+  });
+});
