@@ -44,7 +44,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-validator host-site reverse-proxy remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
+        "run-validator host-site reverse-proxy remote-signers maintenance backup upgrade failover monitoring runbook hard-forks " +
           "gas-repricing report-validator",
       ),
     ),
