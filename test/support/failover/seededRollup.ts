@@ -62,7 +62,8 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
   const [rollup, gateway] = [await fixture.rollup.getAddress(), await fixture.gateway.getAddress()];
   const snapshot = join(temporaryFolder("snapshot-"), `${batch.number}-${hash}.snapshot`);
   const bytes = { parent: getBytes(batch.parent), poster: getBytes(batch.poster), data: getBytes(batch.data) };
-  const seed = { hash, batch: { ...batch, ...bytes, state: ledger.state(), mode: DATA_MODE.Calldata } };
+  const state = { ...batch.state, root: getBytes(batch.state.root) };
+  const seed = { hash, batch: { ...batch, ...bytes, state, mode: DATA_MODE.Calldata } };
   await writeSnapshot(snapshot, { chainId: BigInt(CHAIN_ID), rollup, queueBlock: batch.blockNumber, ...seed }, ledger, []);
   await node.rpc("anvil_setCode", [STAKING.address, STAKING.code]);
   await node.rpc("evm_setNextBlockTimestamp", [now()]);
