@@ -86,7 +86,7 @@ addBackupCommands(program, {
   restored: async (config) => (await import("./supervisor/siteData")).finishSiteRestore(config),
 });
 
-addMoveCommand(program, async (config) =>
+addMoveCommand(program, async ({ config }) =>
   (await import("./supervisor/siteMoves")).planSiteMove(loadSiteConfig(config, process.env)),
 );
 

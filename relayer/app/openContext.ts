@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { isBsc } from "../../protocol/chains";
 import { followsRollup, type ChainConfig, type RelayerConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
@@ -6,6 +7,8 @@ import type { Log } from "../../runtime/log/log";
 import { Metrics } from "../../runtime/metrics/metrics";
 import { PeerList } from "../role/peerList";
 import { systemClock } from "../../runtime/systemClock";
+import { MANIFEST } from "../layer2/sequencer/storage/logManifest";
+import { requireMoved } from "../../runtime/files/movedData";
 import { requireUsable } from "../../runtime/files/unusableFile";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import { endpointObserver } from "../../runtime/chain/endpoints/observeEndpoints";
@@ -39,6 +42,7 @@ export async function openContext(
   for (const folder of [followed?.directory, followed?.snapshots, logDirectory]) {
     if (folder !== undefined) requireUsable("write", folder);
   }
+  if (followed?.sequencer?.postgres !== undefined) requireMoved([join(followed.sequencer.directory, MANIFEST)]);
   const lock = lockStore(config.store);
   if (lock !== undefined) closables.unshift({ name: "store lock", close: async () => lock.release() });
   const store = await Store.open(config.store, (error) => log.warn({ error }, "store connection failed"));

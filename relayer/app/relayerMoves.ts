@@ -4,7 +4,7 @@ import { databaseMove } from "../../runtime/move/databaseMove";
 import type { Move } from "../../runtime/move/moveToPostgres";
 import type { StoreSchema } from "../../runtime/sql/migrate";
 import type { RelayerConfig } from "../config/config";
-import { documentSchema } from "../config/configSchema";
+import { DEFAULT_SQLITE, documentSchema } from "../config/configSchema";
 import { logMove } from "../layer2/sequencer/storage/logMove";
 import { STORE_SCHEMA } from "../store/storeSchema";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
@@ -12,25 +12,29 @@ import { loadConfig, type ConfigEnvironment } from "./loadConfig";
 /**
  * Lists the local data that PostgreSQL replaces in a relayer's configuration. The sequencer's log comes last, because a
  * sequencer refuses to start until that is marked as moved.
- * @param sqlite The file that the store would use without PostgreSQL, if that is known.
+ * @param sqlite The file that the store would use without PostgreSQL.
  * @param more The schemas of a service that keeps its own tables in the store.
  */
 export function relayerMoves(
   { store, rollup }: RelayerConfig,
-  sqlite: string | undefined,
+  sqlite: string,
   more: readonly StoreSchema[] = [],
 ): readonly Move[] {
   const schemas = () => [STORE_SCHEMA, ...more];
   const log = rollup && logMove(rollup);
   return [
-    ...("postgres" in store && sqlite !== undefined ? [databaseMove({ path: sqlite, ...store, schemas })] : []),
+    ...("postgres" in store ? [databaseMove({ path: sqlite, ...store, schemas })] : []),
     ...(log === undefined ? [] : [log]),
   ];
 }
 
-/** Plans the move of the relayer that has this configuration file. Throws CONFIG_INVALID if the file is invalid. */
-export function planRelayerMove(path: string, environment: ConfigEnvironment): readonly Move[] {
+/**
+ * Plans the move of the relayer that has this configuration file. Throws CONFIG_INVALID if the file is invalid.
+ * @param sqlite The store's SQLite file. Default: the one in the configuration, or else the default of that setting.
+ */
+export function planRelayerMove(path: string, environment: ConfigEnvironment, sqlite?: string): readonly Move[] {
   const config = loadConfig(path, environment);
   const { store } = parseSettings(documentSchema, readSettings(path, "relayer/config.example.yaml"));
-  return relayerMoves(config, "sqlite" in store ? resolve(dirname(path), store.sqlite) : undefined);
+  const configured = resolve(dirname(path), "sqlite" in store ? store.sqlite : DEFAULT_SQLITE);
+  return relayerMoves(config, sqlite === undefined ? configured : resolve(sqlite));
 }

@@ -52,6 +52,9 @@ const gwei = z
     return z.NEVER;
   });
 
+/** The store's file if the configuration does not name a store. */
+export const DEFAULT_SQLITE = "relayer.sqlite";
+
 const keystore = z.strictObject({
   keystore: z.string("Expected the path of an encrypted JSON keystore (relayer keys new)").min(1),
   passwordFile: z.string().min(1).optional(),
@@ -223,7 +226,7 @@ export const documentSchema = z.strictObject({
       [z.strictObject({ sqlite: z.string().min(1) }), z.strictObject({ postgres: z.string().min(1) })],
       "Expected either sqlite: <path> or postgres: <url>",
     )
-    .default({ sqlite: "relayer.sqlite" }),
+    .default({ sqlite: DEFAULT_SQLITE }),
   api: z
     .strictObject({
       host: z.string().min(1).default("127.0.0.1"),

@@ -2,16 +2,19 @@ import type { Command } from "commander";
 import type { Move } from "./moveToPostgres";
 
 /**
- * Adds the command `move-to-postgres` to a program.
+ * Adds the command `move-to-postgres` to a program, and returns it.
  * @param plan Loads a configuration file, and lists the local data that its databases replace.
  */
-export function addMoveCommand(program: Command, plan: (config: string) => Promise<readonly Move[]>): void {
-  program
+export function addMoveCommand<Options extends { readonly config: string }>(
+  program: Command,
+  plan: (options: Options) => Promise<readonly Move[]>,
+): Command {
+  return program
     .command("move-to-postgres")
     .description("copy the data in files and SQLite to the configured PostgreSQL databases, while the program is stopped")
     .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
-    .action(async ({ config }: { readonly config: string }) => {
+    .action(async (options: Options) => {
       const { moveToPostgres } = await import("./moveToPostgres");
-      await moveToPostgres(await plan(config), (line) => void process.stdout.write(`${line}\n`));
+      await moveToPostgres(await plan(options), (line) => void process.stdout.write(`${line}\n`));
     });
 }

@@ -1,8 +1,12 @@
+import { join } from "node:path";
 import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "ethers";
 import type { Views } from "../../../protocol/contractAbi";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
 import { batchHash } from "../../../protocol/layer2/batch";
-import { chainOf, followsRollup, type RelayerConfig, type RollupConfig } from "../../config/config";
+import { chainOf, followsRollup, type RelayerConfig, type RollupConfig, type SequencerConfig } from "../../config/config";
+import { MANIFEST } from "../../layer2/sequencer/storage/logManifest";
+import { inspectStore } from "../../store/inspectStore";
+import { requireMoved } from "../../../runtime/files/movedData";
 import { whyNot } from "../../../runtime/files/unusableFile";
 import { wholeBody } from "../../../runtime/chain/blocks/blockBody";
 import { fields } from "../../../runtime/chain/endpoints/quantity";
@@ -35,11 +39,11 @@ const writableFolder = (folder: string): string => {
   return why === undefined ? folder : fail(why);
 };
 
-/** Checks that the sender may post batches and that the log directory is writable. */
+/** Checks that the sender may post batches and that its log is writable. */
 function sequencerFindings(
   subject: string,
   sender: KeySource,
-  directory: string,
+  { directory, postgres }: SequencerConfig,
   view: Views<RollupAbi>,
 ): Promise<Finding>[] {
   const poster = async (): Promise<PosterView & { readonly address: string }> => {
@@ -62,9 +66,14 @@ function sequencerFindings(
         ? `${formatEther(bond)} BNB`
         : fail(`${formatEther(bond)} of ${formatEther(required)} BNB`);
     }),
-    find("sequencer", "can write its log", "Check rollup.sequencer.directory and its permissions.", async () => {
-      return writableFolder(directory);
-    }),
+    postgres === undefined
+      ? find("sequencer", "can write its log", "Check rollup.sequencer.directory and its permissions.", async () => {
+          return writableFolder(directory);
+        })
+      : find("sequencer", "can write its log", "Check rollup.sequencer.postgres and the database.", async () => {
+          requireMoved([join(directory, MANIFEST)]);
+          return `PostgreSQL, ${await inspectStore({ postgres })}`;
+        }),
   ];
 }
 
@@ -159,7 +168,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
     ...blobFindings(config, rollup, access, signal),
     ...(rollup.sequencer === undefined || config.sender === undefined
       ? []
-      : sequencerFindings(subject, config.sender, rollup.sequencer.directory, view)),
+      : sequencerFindings(subject, config.sender, rollup.sequencer, view)),
     ...(followsRollup(config)
       ? [
           find("layer 2", "can write its state", "Check rollup.directory and its permissions.", async () => {

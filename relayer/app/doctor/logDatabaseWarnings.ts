@@ -39,12 +39,14 @@ export async function logDatabaseWarnings(
 }
 
 function replicationProblems({ standbys, commit, replicas }: Replication): string[] {
-  const loss = "so acknowledged transactions are lost if the database fails over.";
   if (standbys === "") {
+    const loss = "so acknowledged transactions are lost if the database fails over.";
     const exception = "Ignore this only if your provider replicates the disk synchronously.";
     return [`the database has no synchronous replica, ${loss} Set synchronous_standby_names. ${exception}`];
   }
-  if (commit === "off" || commit === "local") return [`synchronous_commit is ${commit}, ${loss} Set it to on.`];
+  // The log overrides this setting for its own statements, but the transactions of the posting key do not.
+  if (commit === "off" || commit === "local")
+    return [`synchronous_commit is ${commit}, so a failover can lose the posting key's transactions. Set it to on.`];
   return replicas === 0n ? ["the database's synchronous replica is not connected, so every commit waits for it."] : [];
 }
 

@@ -92,7 +92,15 @@ describe("Moving a site to PostgreSQL", () => {
     await using(identity.store, (engine) => migrate(engine, IDENTITY_SCHEMA));
     await using(sponsor.relayer.store, (engine) => migrate(engine, SPONSOR_SCHEMA));
     for (const [of, statements] of DATA) for (const statement of statements) await query(of(template).store, statement);
-    //LOG
+    const directory = logOf(template);
+    mkdirSync(join(directory, LOANS), { recursive: true });
+    writeFileSync(join(directory, LOANS, "loan.json"), JSON.stringify({ name: "loan.json" }));
+    const state = (byte: number) => [Buffer.alloc(100, byte)];
+    const finish = await WriteAheadLog.create(directory, logScope(chains[0].chainId, rollup.address), 1n, state(1));
+    const log = await finish([Uint8Array.of(1)]);
+    await log.checkpoint(2n, 1n, state(2));
+    log.append(Uint8Array.of(2));
+    await log.close();
   });
   after(() => server.stop());
 

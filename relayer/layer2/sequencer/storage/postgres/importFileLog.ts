@@ -58,7 +58,7 @@ export async function importFileLog(
 }
 
 /** A listener that ends the repetition of statements, because a command must not wait forever as a sequencer does. */
-function givingUp(): LogListener {
+export function givingUp(): LogListener {
   let failures = 0;
   return {
     leaseChanged: () => undefined,
