@@ -122,7 +122,9 @@ async function* postgresPages(tx: Kysely<unknown>, table: Table): AsyncGenerator
 
 async function insert(tx: Kysely<unknown>, { name, columns }: Table, rows: readonly Row[]): Promise<void> {
   const values = sql.join(rows.map((row) => sql`(${sql.join(row)})`));
-  await sql`insert into ${sql.id(name)} (${sql.join(columns.map((each) => sql.id(each)))}) values ${values}`.execute(tx);
+  await sql`insert into ${sql.id(name)} (${sql.join(columns.map((each) => sql.id(each)))}) values ${values}`.execute(
+    tx,
+  );
 }
 
 /** Counts the rows of each table and adds up their hashes, so that the result does not depend on their order. */
@@ -135,7 +137,11 @@ async function checksums(tables: readonly Table[], read: (table: Table) => Pages
     for await (const rows of read(table)) {
       checksum.rows += rows.length;
       for (const row of rows)
-        checksum.sum += BigInt(`0x${createHash("sha256").update(JSON.stringify(row.map(textOf))).digest("hex")}`);
+        checksum.sum += BigInt(
+          `0x${createHash("sha256")
+            .update(JSON.stringify(row.map(textOf)))
+            .digest("hex")}`,
+        );
     }
     all.push(checksum);
   }

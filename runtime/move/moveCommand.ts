@@ -11,7 +11,9 @@ export function addMoveCommand<Options extends { readonly config: string }>(
 ): Command {
   return program
     .command("move-to-postgres")
-    .description("copy the data in files and SQLite to the configured PostgreSQL databases, while the program is stopped")
+    .description(
+      "copy the data in files and SQLite to the configured PostgreSQL databases, while the program is stopped",
+    )
     .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
     .action(async (options: Options) => {
       const { moveToPostgres } = await import("./moveToPostgres");

@@ -3,7 +3,13 @@ import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "et
 import type { Views } from "../../../protocol/contractAbi";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
 import { batchHash } from "../../../protocol/layer2/batch";
-import { chainOf, followsRollup, type RelayerConfig, type RollupConfig, type SequencerConfig } from "../../config/config";
+import {
+  chainOf,
+  followsRollup,
+  type RelayerConfig,
+  type RollupConfig,
+  type SequencerConfig,
+} from "../../config/config";
 import { MANIFEST } from "../../layer2/sequencer/storage/logManifest";
 import { inspectStore } from "../../store/inspectStore";
 import { requireMoved } from "../../../runtime/files/movedData";

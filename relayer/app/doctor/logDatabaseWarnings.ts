@@ -22,7 +22,9 @@ export async function logDatabaseWarnings(
   const { db, close } = openPostgres(postgres, () => undefined);
   try {
     const { rows } = await sql<Replication>`select current_setting('synchronous_standby_names') as standbys,
-      current_setting('synchronous_commit') as commit, (select count(*) from pg_stat_replication) as replicas`.execute(db);
+      current_setting('synchronous_commit') as commit, (select count(*) from pg_stat_replication) as replicas`.execute(
+      db,
+    );
     const problems = rows.flatMap(replicationProblems);
     for (const [setting, url] of Object.entries(others)) {
       // A role is a member of itself, and a superuser counts as a member of every role.

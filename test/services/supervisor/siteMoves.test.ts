@@ -36,7 +36,11 @@ const ORDER_ROWS = Array.from({ length: ORDERS }, (_, id) => `('order', '${id}',
 
 /** For each service, its store, the statements that fill it, and a query that returns what must survive. */
 const DATA = [
-  [(site) => site.indexer, [`insert into indexer_entities values ${ORDER_ROWS}`], "select * from indexer_entities order by id"],
+  [
+    (site) => site.indexer,
+    [`insert into indexer_entities values ${ORDER_ROWS}`],
+    "select * from indexer_entities order by id",
+  ],
   [(site) => site.nostr, ["update nostr_count set number = 9007199254740993"], "select * from nostr_count"],
   [(site) => site.identity, ["insert into identity_secrets values (1, 'secret')"], "select * from identity_secrets"],
   [(site) => site.sponsor.relayer, ["insert into sponsor_gifts values ('0xada')"], "select * from sponsor_gifts"],
@@ -106,7 +110,8 @@ describe("Moving a site to PostgreSQL", () => {
 
   it("covers every file that a database replaces", async () => {
     const { onFiles, onPostgres, paths } = await stoppedSite();
-    const local = (site: SiteConfig) => siteData(site).flatMap((item) => ("path" in item && item.copy ? [item.path] : []));
+    const local = (site: SiteConfig) =>
+      siteData(site).flatMap((item) => ("path" in item && item.copy ? [item.path] : []));
     const replaced = local(onFiles).filter((path) => !local(onPostgres).includes(path));
     expect(replaced.filter((path) => !path.startsWith(logOf(onFiles)))).to.have.members(paths.slice(0, -1));
   });

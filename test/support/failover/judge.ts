@@ -41,7 +41,10 @@ export async function judge(
 ): Promise<Verdict> {
   const { rollup, sequencer, beginning } = fixture;
   const last = receipts.reduce((max, { batch }) => Math.max(max, batch), 0);
-  await until(async () => (await rollup.head()).number >= last, () => `batch ${last} was not posted. ${explain()}`);
+  await until(
+    async () => (await rollup.head()).number >= last,
+    () => `batch ${last} was not posted. ${explain()}`,
+  );
 
   const block = await provider.getBlockNumber();
   const events = await rollup.queryFilter(rollup.filters.BatchPosted(), Number(beginning.blockNumber) + 1, block);

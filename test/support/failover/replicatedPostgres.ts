@@ -40,10 +40,18 @@ export class ReplicatedPostgres {
   private readonly servers: Server[] = [];
 
   static async start(replicas: number): Promise<ReplicatedPostgres> {
-    const [programs, folder, database] = [await postgresPrograms(), temporaryFolder("replicas-"), new ReplicatedPostgres()];
+    const [programs, folder, database] = [
+      await postgresPrograms(),
+      temporaryFolder("replicas-"),
+      new ReplicatedPostgres(),
+    ];
     chmodSync(folder, 0o777);
     const options = { ...account(), cwd: folder };
-    execFileSync(join(programs, "initdb"), ["-D", "0", "-U", "admin", "-A", "trust", "-E", "UTF8", "--no-locale", "-N"], options);
+    execFileSync(
+      join(programs, "initdb"),
+      ["-D", "0", "-U", "admin", "-A", "trust", "-E", "UTF8", "--no-locale", "-N"],
+      options,
+    );
     appendFileSync(join(folder, "0/postgresql.conf"), SETTINGS);
     // The package has no `pg_basebackup`, but a copy of a stopped server is a valid base backup.
     for (let at = 1; at <= replicas; at++) {

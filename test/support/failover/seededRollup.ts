@@ -52,7 +52,11 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
   const random = new Uint8Array(randomBytes(ADDRESS_BYTES * accounts));
   const ownerOf = (at: number) => players[at]?.address ?? random.subarray(ADDRESS_BYTES * at, ADDRESS_BYTES * (at + 1));
   const ledger = new Ledger(crypto);
-  openAccounts(ledger, Array.from({ length: accounts }, (_, at) => ownerOf(at)), accounts);
+  openAccounts(
+    ledger,
+    Array.from({ length: accounts }, (_, at) => ownerOf(at)),
+    accounts,
+  );
 
   const now = (): number => Math.floor(Date.now() / 1_000);
   const node = await startAnvil({ chainId: CHAIN_ID, args: ["--timestamp", `${now() - 600}`] });
@@ -64,7 +68,12 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
   const bytes = { parent: getBytes(batch.parent), poster: getBytes(batch.poster), data: getBytes(batch.data) };
   const state = { ...batch.state, root: getBytes(batch.state.root) };
   const seed = { hash, batch: { ...batch, ...bytes, state, mode: DATA_MODE.Calldata } };
-  await writeSnapshot(snapshot, { chainId: BigInt(CHAIN_ID), rollup, queueBlock: batch.blockNumber, ...seed }, ledger, []);
+  await writeSnapshot(
+    snapshot,
+    { chainId: BigInt(CHAIN_ID), rollup, queueBlock: batch.blockNumber, ...seed },
+    ledger,
+    [],
+  );
   await node.rpc("anvil_setCode", [STAKING.address, STAKING.code]);
   await node.rpc("evm_setNextBlockTimestamp", [now()]);
   await node.rpc("evm_mine");

@@ -58,7 +58,10 @@ export async function startSequencerNode(
     configure: (changed) => writeFileSync(process.config, yamlOf(changed)),
     serves: async (path) => (await get(path)) !== undefined,
     async metric(...parts) {
-      const samples = (await get("/metrics"))?.split("\n").filter((line) => parts.every((part) => line.includes(part)) && line[0] !== "#") ?? [];
+      const samples =
+        (await get("/metrics"))
+          ?.split("\n")
+          .filter((line) => parts.every((part) => line.includes(part)) && line[0] !== "#") ?? [];
       return samples.reduce((sum, line) => sum + Number(line.split(" ").at(-1)), 0);
     },
     output: () => readFileSync(join(directory, "relayer.log"), "utf8"),

@@ -44,7 +44,10 @@ export class TcpProxy {
 
   private forward(client: Socket): void {
     const server = connect({ port: this.target(), host: "127.0.0.1", noDelay: true });
-    for (const [from, to] of [[client, server], [server, client]] as const) {
+    for (const [from, to] of [
+      [client, server],
+      [server, client],
+    ] as const) {
       this.sockets.add(from);
       from.on("data", (data) => to.write(data));
       from.on("error", () => undefined);

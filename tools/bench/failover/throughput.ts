@@ -29,7 +29,9 @@ class Flooded {
         const player = client * PLAYERS_OF_CLIENT + (at % PLAYERS_OF_CLIENT);
         return rollup.transfer(player, nonces[player]!++);
       });
-    const signed = Array.from({ length: CLIENTS }, (_, client) => Array.from({ length: requests }, () => requestOf(client)));
+    const signed = Array.from({ length: CLIENTS }, (_, client) =>
+      Array.from({ length: requests }, () => requestOf(client)),
+    );
     const began = performance.now();
     const last = Math.max(...(await Promise.all(signed.map((own) => this.send(own)))));
     const seconds = (performance.now() - began) / 1_000;
