@@ -65,8 +65,9 @@ export function anonymousClient(ip: string): Client {
 /**
  * Identifies the sender of a request that `server` received from `ip`. A seat token counts as no token here, because
  * seats at free tables cost nothing, and only the sequencer has limits that are made for them.
+ * @param ip Node no longer knows the address of a connection that has been reset. All such requests share one client.
  */
-export function identifyClient(server: Server, request: RequestHead, ip: string): Client {
+export function identifyClient(server: Server, request: RequestHead, ip = "0.0.0.0"): Client {
   const verified = verifiedToken(server, request);
   const anonymous = anonymousClient(ip);
   if (verified?.subject.startsWith(CLIENT_SUBJECT) !== true) return anonymous;

@@ -1,9 +1,10 @@
 import { createHmac } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { expect } from "chai";
 import { TOKEN_COOKIE } from "../../../protocol/api/tokens";
-import { clientOf, headersFor, type Client } from "../../../runtime/http/client";
+import { clientOf, headersFor, identifyClient, type Client } from "../../../runtime/http/client";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -31,6 +32,10 @@ describe("clientOf", () => {
     expect(await identify(bearer(token))).to.deep.equal(client);
     expect(await identify({}, `/?a=1&token=${token}`)).to.deep.equal(client);
     expect(await identify({ cookie: `other=1; ${TOKEN_COOKIE}=${token}` })).to.deep.equal(client);
+  });
+
+  it("identifies a request whose connection was reset before it was read", () => {
+    expect(identifyClient(createServer(), { headers: {} }, undefined).id).to.equal("0.0.0.0");
   });
 
   it("considers only the first of those that is present", async () => {

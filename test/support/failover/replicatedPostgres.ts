@@ -86,9 +86,13 @@ export class ReplicatedPostgres {
     return `postgres://${name}@127.0.0.1:${port}/${name}`;
   }
 
-  /** Runs a statement on the primary as a superuser. */
-  async query<Row extends QueryResultRow>(text: string, database = "postgres"): Promise<readonly Row[]> {
-    const client = new Client(`postgres://admin@127.0.0.1:${this.port}/${database}`);
+  /** Runs a statement as a superuser, by default on the primary. */
+  async query<Row extends QueryResultRow>(
+    text: string,
+    database = "postgres",
+    port = this.port,
+  ): Promise<readonly Row[]> {
+    const client = new Client(`postgres://admin@127.0.0.1:${port}/${database}`);
     await client.connect();
     try {
       return (await client.query<Row>(text)).rows;
@@ -97,10 +101,12 @@ export class ReplicatedPostgres {
     }
   }
 
-  /** Lets the primary confirm commits that its replica does not have yet. */
+  /** Lets the primary, and each server that succeeds it, confirm commits that no replica has yet. */
   async makeAsynchronous(): Promise<void> {
-    await this.query("alter system set synchronous_standby_names = ''");
-    await this.query("select pg_reload_conf()");
+    for (const { port } of this.servers) {
+      await this.query("alter system set synchronous_standby_names = ''", "postgres", port);
+      await this.query("select pg_reload_conf()", "postgres", port);
+    }
     await this.untilReplicating("async");
   }
 

@@ -87,9 +87,10 @@ export class Layer1 implements QueueSource, PostingChain {
   }
 
   async head(signal: AbortSignal): Promise<ChainHead> {
+    // The finalized block is read first, so that a batch that is posted between the two reads is no contradiction.
+    const { block, head: settled, headHash } = await this.final(signal);
     const head = await this.call("head", [], signal);
     const hash = await this.batchHashOf(head.number, signal);
-    const { block, head: settled, headHash } = await this.final(signal);
     const known = settled.number === head.number ? headHash === hexlify(hash) : settled.number < head.number;
     // A mismatch means that a batch in a finalized block was just rolled back. A later finalized block will show this.
     if (!known)

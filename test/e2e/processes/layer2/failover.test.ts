@@ -198,7 +198,8 @@ describe("Sequencer failover", () => {
       const count = load.receipts.length;
       await until(() => load.receipts.length > count + 100, explain);
     });
-    await until(async () => (await leader.metric("relayer_l2_log_frames_lost_total")) > 0, explain);
+    const reports = () => Promise.all(cluster.nodes.map((node) => node.metric("relayer_l2_log_frames_lost_total")));
+    await until(async () => (await reports()).some((count) => count > 0), explain);
 
     // The operator follows the runbook, and other players fill the batches that the lost receipts refer to.
     await Promise.all(cluster.nodes.map((node) => node.kill()));
