@@ -71,6 +71,16 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(hexlify(next.hash)).to.equal(await rollup.batchHashOf(2));
   });
 
+  it("sees no contradiction in a batch that becomes final while it reads the head", async () => {
+    const { layer1, signal, fixture, rig } = await begin();
+    const finalized = rig.reader.finalized.bind(rig.reader);
+    rig.reader.finalized = async () => {
+      await postIdle(fixture, fixture.first!, BigInt(await time.latest()) + 100n, 2n);
+      return finalized();
+    };
+    expect((await layer1.head(signal)).number).to.equal(2n);
+  });
+
   it("reads the queue in its order, as many entries as are asked for, at final blocks alone", async () => {
     const { layer1, signal, fixture, rig } = await begin();
     const layer2 = new Layer2(fixture);
