@@ -9,6 +9,7 @@ import { FREE_SEAT, encodeLeaf, type Seat } from "../../../../protocol/layer2/le
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import { MAX_STATE_BYTES } from "../../../../protocol/game/gameCall";
+import { TimeSlices } from "../../../../runtime/async/timeSlices";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
 import { requireKnownFormat } from "../../../../runtime/version";
@@ -83,13 +84,11 @@ const reject = (reason: string, cause?: unknown): RelayerError =>
 
 /** Encodes a snapshot as a sequence of chunks. The ledger must not change until the last chunk has been produced. */
 function* snapshotBytes(
-  header: Omit<SnapshotHeader, "leaves" | "entries">,
+  header: Omit<SnapshotHeader, "entries">,
   ledger: Ledger,
   entries: readonly Uint8Array[],
 ): Generator<Uint8Array> {
-  const { chainId, rollup, hash, batch, queueBlock } = header;
-  let leaves = 0;
-  for (let index = 1; index < batch.state.nextLeaf; index++) if (ledger.bytes(index) !== undefined) leaves++;
+  const { chainId, rollup, hash, batch, queueBlock, leaves } = header;
   const counts = { leaves, entries: entries.length };
   const json = JSON.stringify(toJson({ chainId, rollup, hash, queueBlock, ...counts, batch }));
   const head = Buffer.alloc(MAGIC.length + 4);
@@ -113,6 +112,17 @@ function* snapshotBytes(
   }
 }
 
+/** Counts the non-empty leaves. It lets other work run meanwhile, because a sequencer renews its lease in this thread. */
+async function countLeaves(ledger: Ledger, nextLeaf: number): Promise<number> {
+  const slices = new TimeSlices();
+  let leaves = 0;
+  for (let index = 1; index < nextLeaf; index++) {
+    if (ledger.bytes(index) !== undefined) leaves++;
+    if (index % LEAVES_AT_ONCE === 0) await slices.next();
+  }
+  return leaves;
+}
+
 /** Writes a snapshot to a file atomically. */
 export async function writeSnapshot(
   path: string,
@@ -122,8 +132,9 @@ export async function writeSnapshot(
 ): Promise<void> {
   // Always use the same temporary name, so that the next snapshot overwrites any file left by a crash.
   const partial = join(dirname(path), "snapshot.partial");
+  const leaves = await countLeaves(ledger, header.batch.state.nextLeaf);
   try {
-    await writeFile(partial, withChecksum(snapshotBytes(header, ledger, entries)), { flush: true });
+    await writeFile(partial, withChecksum(snapshotBytes({ ...header, leaves }, ledger, entries)), { flush: true });
     await rename(partial, path);
   } finally {
     await rm(partial, { force: true });
