@@ -20,7 +20,7 @@ export function Waiting({ game, seeking }: WaitingProps) {
       <h2 aria-live="polite">{joiningText(stage) ?? t("Looking for an opponent…")}</h2>
       <p class="muted">
         {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
-        {t("Keep this page open. You are not charged until all players have joined.")}
+        {ticket?.stake !== "0" && t("Keep this page open. You are not charged until all players have joined.")}
       </p>
       {hasBots(game) && <BotOffer game={game} seeking={seeking} />}
       <div class="actions">
