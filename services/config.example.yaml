@@ -265,14 +265,12 @@ nostr:
   # behind the same load balancer need the same key.
   # e.g. keyFile: keys/key-server.key
 
-# The bots, which play against people at free tables (docs/specification/services/bots.md). Remove the `{}` below if you
-# add a setting.
+# The bots, which play against people at free tables (docs/specification/services/bots.md).
 bots:
   # e.g. port: 7490
   # Number of seats that the bots can hold at once, on all machines together. The players at one IP address can use a
   # quarter of them.
-  # maxSeats: 200
-  {}
+  maxSeats: 200
 
 # The identity service, which provides single sign-on for all games (docs/specification/services/identity.md). It needs
 # no settings, and generates its secrets on the first start. Remove the `{}` below if you add a setting.

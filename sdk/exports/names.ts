@@ -6,6 +6,6 @@
  */
 export { ensName, nodeOf } from "../../protocol/apps/people/names";
 export { nameCommitment, nameConsent } from "../../protocol/apps/people/nameClaims";
-export { shownName } from "../../protocol/apps/people/shownName";
+export { shownName } from "../../protocol/api/shownName";
 export { addressOf } from "../chain/addressOf";
 export { namesNetwork } from "../chain/namesNetwork";

@@ -9,8 +9,7 @@ import type { GameResult } from "../../../protocol/api/indexerApi";
 import { INVITATION_ID } from "../../../protocol/api/invitations";
 import { withPreview } from "../../../protocol/api/linkPreview";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import type { ShownNames } from "../../../protocol/apps/people/namesApi";
-import { shownName } from "../../../protocol/apps/people/shownName";
+import { shownName } from "../../../protocol/api/shownName";
 import { isPicture } from "../../../protocol/game/manifest";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { clientOf, type Client } from "../../../runtime/http/client";
@@ -144,7 +143,7 @@ async function pageOf(request: FastifyRequest, config: Config, network: ReadyNet
   const [{ server: app, headers }, client, { owners, terms }] = [request, clientOf(request), subject];
   const [game, names] = await Promise.all([
     gameAt(app, client, subject.game),
-    owners.length === 0 ? undefined : askSelf<ShownNames>(app, client, `/api/names?accounts=${owners.join()}`),
+    owners.length === 0 ? undefined : askSelf<Record<string, string>>(app, client, `/api/names?accounts=${owners.join()}`),
   ]);
   if (game === undefined) return undefined;
   const isChinese = (subject.language ?? headers["accept-language"])?.startsWith("zh") === true;

@@ -1,6 +1,6 @@
 import { NAMES } from "../../../../protocol/abi/names";
 import { SAVINGS_MODULE } from "../../../../protocol/abi/savingsModule";
-import { shownName } from "../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../protocol/api/shownName";
 import type { IndexerApp } from "../../app";
 import { NAME_HANDLERS } from "./nameHandlers";
 import { findName } from "./nameQueries";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { shownName } from "../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../protocol/api/shownName";
 import { requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";

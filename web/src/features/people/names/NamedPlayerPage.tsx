@@ -1,5 +1,5 @@
 import { ensName } from "../../../../../protocol/apps/people/names";
-import { shownName } from "../../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../../protocol/api/shownName";
 import { currentSite } from "../../../chain/currentSite";
 import { holderOfName, likenessOf } from "./names";
 import type { Site } from "../../../chain/site";

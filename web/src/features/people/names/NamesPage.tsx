@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
 import { labelsOf } from "../../../../../protocol/apps/people/names";
-import { shownName } from "../../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../../protocol/api/shownName";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";
 import { currentSite } from "../../../chain/currentSite";

@@ -1,5 +1,5 @@
 import type { ShownNames } from "../../../../../protocol/apps/people/namesApi";
-import { shownName } from "../../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../../protocol/api/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import type { NameService } from "../../../chain/webApps";
 

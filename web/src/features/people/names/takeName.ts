@@ -4,7 +4,7 @@ import { NAMES } from "../../../../../protocol/abi/names";
 import type { NameRequest, SponsorNames } from "../../../../../protocol/api/siteNetwork";
 import { nameCommitment, nameConsent } from "../../../../../protocol/apps/people/nameClaims";
 import { labelsOf, nodeOf } from "../../../../../protocol/apps/people/names";
-import { shownName } from "../../../../../protocol/apps/people/shownName";
+import { shownName } from "../../../../../protocol/api/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
