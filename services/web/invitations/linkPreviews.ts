@@ -86,7 +86,9 @@ export function addLinkPreviews(
       return subject && pageOf(request, config, network, subject);
     };
     void Promise.race([render().catch(() => undefined), delay(TIMEOUT_MS, undefined, { ref: false })]).then((page) =>
-      page === undefined ? done() : void reply.type("text/html; charset=utf-8").header("cache-control", "no-store").send(page),
+      page === undefined
+        ? done()
+        : void reply.type("text/html; charset=utf-8").header("cache-control", "no-store").send(page),
     );
   });
   app.get<{ Params: { id: string } }>(`${PICTURES_PATH}/:id`, async (request, reply) => {
@@ -124,7 +126,12 @@ async function invitationAt(invitations: InvitationStore | undefined, id: string
   return { game: settings.gameId, owners: [host], language: row.language, terms: settings, title };
 }
 
-async function tableAt(app: FastifyInstance, config: Config, client: Client, name: string): Promise<Subject | undefined> {
+async function tableAt(
+  app: FastifyInstance,
+  config: Config,
+  client: Client,
+  name: string,
+): Promise<Subject | undefined> {
   if (!/^\d{1,10}-\w{1,13}$/.test(name)) return undefined;
   const title: Subject["title"] = (texts, game, names) => texts.table(game, names);
   const result = await askSelf<GameResult>(app, client, `/api/results/${name}`);
@@ -143,12 +150,16 @@ async function pageOf(request: FastifyRequest, config: Config, network: ReadyNet
   const [{ server: app, headers }, client, { owners, terms }] = [request, clientOf(request), subject];
   const [game, names] = await Promise.all([
     gameAt(app, client, subject.game),
-    owners.length === 0 ? undefined : askSelf<Record<string, string>>(app, client, `/api/names?accounts=${owners.join()}`),
+    owners.length === 0
+      ? undefined
+      : askSelf<Record<string, string>>(app, client, `/api/names?accounts=${owners.join()}`),
   ]);
   if (game === undefined) return undefined;
   const isChinese = (subject.language ?? headers["accept-language"])?.startsWith("zh") === true;
   const { manifest, isListed, path } = game;
-  const [texts, { name, line }] = isChinese ? [CHINESE, manifest.translations["zh-Hans"] ?? manifest] : [ENGLISH, manifest];
+  const [texts, { name, line }] = isChinese
+    ? [CHINESE, manifest.translations["zh-Hans"] ?? manifest]
+    : [ENGLISH, manifest];
   const nameOf = (owner: string): string => {
     const [level, known] = [botLevelOf(network, owner), names?.[owner]];
     return level ? texts.bots[level] : known ? shownName(known) : owner.slice(0, 6);

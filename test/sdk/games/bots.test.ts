@@ -41,7 +41,9 @@ async function play(rules: Rules, players: readonly Player[]): Promise<readonly 
 }
 
 describe("Bots", () => {
-  const random = randomOf(1);
+  let random: () => number;
+
+  beforeEach(() => (random = randomOf(1)));
 
   /** Returns the part of the points that a level wins against another one. A draw is half a point. */
   async function score(game: GameName, path: string, levels: readonly BotLevel[], games: number): Promise<number> {
@@ -54,11 +56,12 @@ describe("Bots", () => {
     return points / games;
   }
 
-  // The dice and the safes depend on secrets that no seed controls. Each bound is five standard errors below the mean.
+  // The dice and the safes depend on secrets that no seed controls. The numbers of games put each bound about five
+  // standard errors below the mean.
   for (const [game, path, lower, upper] of [
     ["TicTacToe", "tic-tac-toe", 200, 200],
     ["Heist", "heist", 800, 200],
-    ["LiarsDice", "liars-dice", 60, 120],
+    ["LiarsDice", "liars-dice", 100, 120],
   ] as const) {
     it(`beat the next lower level at ${path} [BOTS-1]`, async () => {
       expect(await score(game, path, ["medium", "easy"], operationCount(lower))).to.be.above(0.5);
@@ -79,7 +82,9 @@ describe("Bots", () => {
       ["medium", 0.57],
       ["hard", 0.33],
     ] as const) {
-      const hands = await Promise.all(Array.from({ length: 1_000 }, () => ROCK_PAPER_SCISSORS_BOTS[level](view, 0, tools)));
+      const hands = await Promise.all(
+        Array.from({ length: 1_000 }, () => ROCK_PAPER_SCISSORS_BOTS[level](view, 0, tools)),
+      );
       expect(hands.filter((hand) => hand === HANDS[1]).length / hands.length, level).to.be.closeTo(expected, 0.05);
     }
   });
@@ -101,7 +106,12 @@ describe("Bots", () => {
     for (let place = 0; place < 7; place++) {
       let positions: readonly Position[] = [];
       const table = await LocalTable.start(rules, [0n, 0n], (next) => (positions = next));
-      const first = await botMove(positions[0]!, { path: "heist", rules, level: "easy", random: () => place / 7 + 0.01 });
+      const first = await botMove(positions[0]!, {
+        path: "heist",
+        rules,
+        level: "easy",
+        random: () => place / 7 + 0.01,
+      });
       await table?.play(0, first!);
       sealed.add(thiefOf(first));
       thieves.add(thiefOf(await botMove(positions[1]!, { path: "heist", rules, level: "hard", random: randomOf(2) })));
