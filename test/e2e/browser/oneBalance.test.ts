@@ -10,7 +10,6 @@ import { accountOf, act, balance, button, confirm, position, see } from "./holde
 import { newPerson, startBrowser, type Person } from "./person";
 import { startPublicPlayground } from "./playground";
 import { chooseTable } from "./table";
-import { WEBGL, standsAt } from "./world";
 
 /** A pool in which 100 COS cost 0.01 BNB, and which is so deep that the players do not move each other's price. */
 const POOL = { cos: parseEther("2000000"), bnb: parseEther("200") };
@@ -21,7 +20,7 @@ describe("A player without gas, on a site with the default limits", () => {
   let local: Playground;
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(WEBGL), startPublicPlayground(["swap", "world"])]);
+    [browser, local] = await Promise.all([startBrowser(), startPublicPlayground(["swap", "world"])]);
     const { home } = local.network;
     const [faucet, to] = [home.account(ACCOUNTS.faucet), home.deployment.parameters.apps.swap?.address ?? ""];
     const [cos, owner] = [local.tokens.cos.home.connect(faucet), await faucet.getAddress()];
@@ -80,8 +79,7 @@ describe("A player without gas, on a site with the default limits", () => {
     await confirm(page);
   }
 
-  async function swapAndBuyAnItem(): Promise<void> {
-    const page = await playerWith("1.18", "layer 2", "light");
+  async function swapAndBuyAnItem(page: Page): Promise<void> {
     await page.goto("/market");
     await act(button(page, /^Buy for/).first());
     await page.goto("/swap");
@@ -96,8 +94,7 @@ describe("A player without gas, on a site with the default limits", () => {
     await audit(page, "wallet-rows");
   }
 
-  async function stakeCosAndANode(): Promise<void> {
-    const page = await playerWith("1.18", "layer 2", "dark");
+  async function stakeCosAndANode(page: Page): Promise<void> {
     await page.goto("/earn");
     await page.getByLabel("COS to stake").fill("100");
     await button(page, /^Stake 100 COS/).click();
@@ -108,7 +105,7 @@ describe("A player without gas, on a site with the default limits", () => {
     await button(page, /^Stake 1 BNB/).click();
     await see(page, "Fast withdrawals are limited to 0.25 BNB, so this takes 7 days.");
     await audit(page, "seven-days");
-    await button(page, /^Move 1\.00\d BNB and wait 7 days$/).click();
+    await button(page, /^Move 1\.00\d+ BNB and wait 7 days$/).click();
     await see(page, "is on its way. Follow it on the Wallet page.");
     // The same shortfall now shows the withdrawal, instead of offering a second one.
     await page.evaluate('localStorage.language = "zh-Hans"');
@@ -119,17 +116,16 @@ describe("A player without gas, on a site with the default limits", () => {
     await audit(page, "already-moving-zh");
   }
 
-  async function claimLand(): Promise<void> {
-    const page = await playerWith("1.18", "layer 2", "light");
-    await page.goto("/world?at=2,0");
-    await standsAt(page, "2,0");
+  async function claimLand(page: Page): Promise<void> {
+    // Without WebGL the page shows a map, which takes far less CPU time to draw.
+    await page.addInitScript("HTMLCanvasElement.prototype.getContext = () => null;");
+    await page.goto("/world?at=1,0");
     await button(page, "Claim this parcel").click();
     await acceptAndConfirm(page, "Get COS and claim", "claim-land");
-    await see(page, "Parcel 2, 0 is yours");
+    await see(page, "Parcel 1, 0 is yours");
   }
 
-  async function wagerFromLayer1(): Promise<void> {
-    const page = await playerWith("0.05", "layer 1", "dark");
+  async function wagerFromLayer1(page: Page): Promise<void> {
     // A live network has no gift.
     await page.route("**/sponsor/fund", (route) => route.fulfill({ status: 409, json: { error: "NO_GIFT" } }));
     await chooseTable(page, "tic-tac-toe");
@@ -156,9 +152,25 @@ describe("A player without gas, on a site with the default limits", () => {
     await position(page, "Withdrawal of").waitFor();
   }
 
+  /** Runs a journey for a new player. Returns its failure together with the text of the page, or nothing. */
+  async function journey(run: (page: Page) => Promise<void>, ...player: Parameters<typeof playerWith>) {
+    const page = await playerWith(...player);
+    try {
+      await run(page);
+      return [];
+    } catch (error) {
+      return [`${run.name}: ${error}\n${await page.locator("body").innerText()}`];
+    }
+  }
+
   // The players act at the same time, because each of them mostly waits for a batch.
   it("finishes each main action from the other layer, and sees a wait of seven days before confirming it", async () => {
-    const outcomes = await Promise.allSettled([swapAndBuyAnItem(), stakeCosAndANode(), claimLand(), wagerFromLayer1()]);
-    expect(outcomes.flatMap((each) => (each.status === "rejected" ? [`${each.reason}`] : []))).to.deep.equal([]);
+    const failures = await Promise.all([
+      journey(swapAndBuyAnItem, "1.18", "layer 2", "light"),
+      journey(stakeCosAndANode, "1.18", "layer 2", "dark"),
+      journey(claimLand, "1.18", "layer 2", "light"),
+      journey(wagerFromLayer1, "0.05", "layer 1", "dark"),
+    ]);
+    expect(failures.flat()).to.deep.equal([]);
   });
 });

@@ -7,10 +7,12 @@ import type { Site } from "../chain/site";
 import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";
 import { explain } from "../chain/explain";
-import { review } from "../ui/ReviewSheet";
+import type { Reviewer } from "../ui/review";
 import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";
 import { t } from "../ui/language";
+
+const review: Reviewer = async (terms) => (await import("../ui/ReviewSheet")).review(terms);
 
 /** The signed-in account, together with the wallet or key that signs for it. */
 export const connectedAccount = computed(() => {

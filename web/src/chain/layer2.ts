@@ -12,12 +12,12 @@ import { Contract, isContract } from "./chain";
 import type { Found } from "./events";
 import { UserFacingError, isPending } from "../ui/userFacingError";
 import { Journal, LAYER_2, type Entry } from "./journal";
-import { requireOwnKey, signWithOwnKey } from "./ownKey";
 import { Reverted } from "./reverted";
 import { nativeTokenOf, type Site, type Token } from "./site";
 import { balanceOf, spend } from "./spend";
 import { amountText, amountTextUp, durationText, exactText, withoutDust, type Unit } from "../ui/text";
 import { requireBalance, requireFunds, type ConnectedAccount } from "./transact";
+import { signTyped, type TypedData } from "./wallet";
 import { t } from "../ui/language";
 
 export type Balance = LeafNamed<"Balance">;
@@ -58,6 +58,19 @@ export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefi
 
 export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
 
+/** Loads the checks for external wallets. They are loaded on demand, because signature recovery is a lot of code. */
+const keyChecks = () => import("./ownKey");
+
+/** Throws `NO_KEY` unless the connected account has a private key, without which it could never withdraw a deposit. */
+export async function requireDepositor(user: ConnectedAccount): Promise<void> {
+  if (!user.wallet.hasNoWindow) await (await keyChecks()).requireOwnKey(user);
+}
+
+async function signForLayer2(user: ConnectedAccount, data: TypedData): Promise<string> {
+  if (user.wallet.hasNoWindow) return signTyped(user, user.site.home, data);
+  return (await (await keyChecks()).signWithOwnKey(user, data)).serialized;
+}
+
 /**
  * Returns the L2 signer for the connected account. Throws if the account is a contract, which cannot sign on layer 2.
  */
@@ -67,8 +80,7 @@ export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
   return walletSigner(
     {
       getAddress: async () => address,
-      signTypedData: async (domain, types, message) =>
-        (await signWithOwnKey(user, { domain, types, message })).serialized,
+      signTypedData: (domain, types, message) => signForLayer2(user, { domain, types, message }),
     },
     venueOf(site.network),
   );
@@ -200,7 +212,7 @@ export async function deposit(
   const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
   // Offering a withdrawal to cover a deposit would only move the same funds back and forth.
   requireBalance(held, amount, token, site.home.name);
-  if (to === address) await requireOwnKey(user);
+  if (to === address) await requireDepositor(user);
   const [first] = accounts;
   const label = t("Deposit {what}", { what: amountText(amount, token) });
   const open = async (account: number): Promise<number> => {

@@ -29,14 +29,12 @@ export async function signWithOwnKey(user: ConnectedAccount, data: TypedData): P
 }
 
 /**
- * Checks that the connected account has a private key, without which it could never withdraw from layer 2. A missing
- * contract does not prove that, because a smart wallet is deployed only with its first transaction. An account that has
- * sent no transaction is therefore asked for a signature.
+ * Checks that a wallet's account has a private key. The absence of code does not prove that, because a smart wallet is
+ * deployed only with its first transaction. An account that has sent no transaction is therefore asked for a signature.
  * @throws UserFacingError `NO_KEY` if the account is a smart wallet.
  */
 export async function requireOwnKey(user: ConnectedAccount): Promise<void> {
-  const { site, address, wallet } = user;
-  if (wallet.hasNoWindow) return;
+  const { site, address } = user;
   const [hasCode, count] = await Promise.all([
     isContract(site.home, address),
     site.home.rpc("eth_getTransactionCount", address, "latest"),

@@ -68,7 +68,7 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
     <div role="status">
       {shown.value.map((entry) => (
         <p key={entry.id + entry.state} class="note">
-          {entry.label}: {stateText(entry)} <code>{entry.hash}</code>{" "}
+          {entry.label}: {stateText(entry)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}
           {isOpen(entry) && (
             <button class="plain" onClick={() => forget(entry.id)}>
               {t("Stop waiting")}

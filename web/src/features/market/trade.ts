@@ -6,7 +6,6 @@ import { ServerError } from "../../../../sdk/site/server";
 import { tryGift } from "../../../../sdk/site/sponsor";
 import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
-import { requireOwnKey } from "../../chain/ownKey";
 import { requireGas, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountTextUp, exactText, momentText, percentText } from "../../ui/text";
@@ -14,6 +13,7 @@ import {
   accountsOf,
   balancesIn,
   depositFee,
+  requireDepositor,
   requireL2Funds,
   sendOnLayer2,
   sequencerOf,
@@ -141,7 +141,7 @@ async function approveItems(user: ConnectedAccount, operator: string, label: str
 export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = user;
   const vault = vaultOf(site);
-  await requireOwnKey(user);
+  await requireDepositor(user);
   const [[balance], fee, gasPrice] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),
     depositFee(site),
