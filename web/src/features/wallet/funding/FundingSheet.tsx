@@ -3,6 +3,7 @@ import { signal, type Signal } from "@preact/signals";
 import { Positions } from "../../../account/Positions";
 import { chainSeconds } from "../../../../../sdk/site/server";
 import { explain } from "../../../chain/explain";
+import type { Position } from "../../../chain/position";
 import type { Shortfall } from "../../../chain/shortfall";
 import type { ConnectedAccount } from "../../../chain/transact";
 import { Failure } from "../../../chain/useAction";
@@ -59,6 +60,9 @@ interface ContentProps extends SourceProps {
   readonly choose: (plan: Plan) => void;
 }
 
+/** Removes the link of a position, which would open a page behind the sheet. */
+const withoutLink = ({ link: _, ...position }: Position): Position => position;
+
 function Content({ choices: { plans, pending, problem }, status, choose, ...source }: ContentProps) {
   const text = status.value;
   return (
@@ -75,7 +79,7 @@ function Content({ choices: { plans, pending, problem }, status, choose, ...sour
         <>
           <p>{source.shortfall.message}</p>
           <Failure problem={problem} />
-          <Positions rows={pending} now={BigInt(chainSeconds(source.user.site.network))} />
+          <Positions rows={pending.map(withoutLink)} now={BigInt(chainSeconds(source.user.site.network))} />
           {plans.map((plan, at) => (
             <section key={at}>
               <ReviewContent terms={plan.terms} label={plan.terms.title} confirm={() => choose(plan)} />
