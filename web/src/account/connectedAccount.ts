@@ -2,7 +2,7 @@ import { computed, effect } from "@preact/signals";
 import { getAddress } from "ethers";
 import { currentSite } from "../chain/currentSite";
 import { UserFacingError } from "../ui/userFacingError";
-import { withFunder } from "../chain/shortfall";
+import { withFunder } from "../chain/funder";
 import type { Site } from "../chain/site";
 import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";

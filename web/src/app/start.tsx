@@ -2,7 +2,7 @@ import { render } from "preact";
 import { t } from "../ui/language";
 import { App } from "./App";
 import { followSite } from "../chain/changes";
-import { installFunder } from "../chain/shortfall";
+import { installFunder } from "../chain/funder";
 import { installApps } from "../chain/webApps";
 import { APPS } from "./apps";
 

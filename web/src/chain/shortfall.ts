@@ -1,5 +1,4 @@
 import type { Token } from "./site";
-import type { ConnectedAccount } from "./transact";
 
 /** The funds that an action needs in one place, and how much of them the account has there. */
 export interface Need {
@@ -27,19 +26,3 @@ export interface Shortfall extends Need {
  * user declines, and with `PENDING` if the funds will arrive only after the challenge period.
  */
 export type Funder = (shortfall: Shortfall) => Promise<void>;
-
-type AccountFunder = (user: ConnectedAccount, shortfall: Shortfall) => Promise<void>;
-
-let installed: AccountFunder | undefined;
-
-/** Registers the wallet feature's funder for the layers below it, which are not allowed to import it. */
-export function installFunder(funder: AccountFunder): void {
-  installed = funder;
-}
-
-/** Returns a copy of a connected account that offers to cover its shortfalls, instead of failing with `TOO_LITTLE`. */
-export function withFunder(account: ConnectedAccount): ConnectedAccount {
-  const funder = installed;
-  const user: ConnectedAccount = { ...account, fund: funder && ((shortfall) => funder(user, shortfall)) };
-  return user;
-}
