@@ -28,7 +28,8 @@ describe("The sample boards on a small phone", () => {
   });
   after(() => person.leave().finally(() => browser.close()));
 
-  const inBoard = <Value>(script: string): Promise<Value> => boardOf(page).locator("html").evaluate<Value>(script);
+  const inBoard = async (script: string): Promise<unknown> =>
+    (await (await page.locator(".board iframe").elementHandle()).contentFrame())?.evaluate(script);
   const thief = (strength: number) => boardOf(page).getByRole("button", { name: `Send ${strength}`, disabled: false });
 
   async function expectUsable(name: string): Promise<void> {
