@@ -10,5 +10,6 @@ export const SWAP_APP: WebApp = {
   parentTab: "/wallet",
   links: () => ({ wallet: { "/swap": t("Swap") } }),
   directory: async () => (await import("./directory")).DIRECTORY,
+  wallet: { quotePurchase: async (...wanted) => (await import("./swap")).quotePurchase(...wanted) },
   explorer: async () => (await import("./explorer")).EXPLORER,
 };
