@@ -53,7 +53,7 @@ describe("The sample boards on a small phone", () => {
     expect(await inBoard("sounds")).to.be.above(0);
 
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await thief(5).tap();
+    await thief(5).click();
     await boardOf(page).locator(".revealed").waitFor();
     expect(await inBoard("document.getAnimations().length")).to.equal(0);
     // Without this, a win would open the sign-up sheet over the card.

@@ -168,7 +168,7 @@ describe("Two people without a wallet", () => {
 
   it("see their games again, move by move and with their ratings", async () => {
     const page = await bob.context.newPage();
-    await page.goto(tables[1] ?? "");
+    await page.goto(tables.at(-1) ?? "");
     await button(page, "Replay").click(SLOW);
     await boardOf(page).getByText("Paper vs. rock: point to you").waitFor();
     await audit(page, "replay-phone");

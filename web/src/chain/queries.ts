@@ -1,4 +1,4 @@
-import { QueryClient, useQuery } from "@tanstack/preact-query";
+import { QueryClient, useQuery, type UseQueryOptions } from "@tanstack/preact-query";
 import { useEffect } from "preact/hooks";
 import { isLive, onChange } from "./changes";
 import { readyNetwork, refreshNetwork, server } from "./networkState";
@@ -103,7 +103,7 @@ export function useCachedQuery<Value>(
 ): QueryResult<Value> {
   const queryKey = [readyNetwork()?.id, key];
   const polled = isLive.value || topics.length === 0 ? undefined : WITHOUT_STREAM_MS;
-  const { data } = useQuery({
+  const options: UseQueryOptions<QueryResult<Value>> = {
     queryKey,
     queryFn: (): Promise<QueryResult<Value>> =>
       read().then(
@@ -120,7 +120,9 @@ export function useCachedQuery<Value>(
       const isWatched = Math.min(idleMs(), performance.now()) < ATTENTION_MS.polls;
       return ms !== Infinity && (isWatched ? ms : Math.max(ms, MINUTE_MS));
     },
-  });
+  };
+  // The client is passed explicitly, because a sheet is rendered outside the app's `QueryClientProvider`.
+  const { data } = useQuery(options, queries);
   useEffect(() => {
     const ends = topics.flatMap((topic) => (topic ? [onChange(topic, () => void reread(queryKey, topic))] : []));
     return () => ends.forEach((end) => end());
