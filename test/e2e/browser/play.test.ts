@@ -135,7 +135,7 @@ describe("Two people without a wallet", () => {
     await bySeats(ada.page, bob.page);
     await boardOf(ada.page).getByRole("button", { name: "Send 8" }).click();
     await boardOf(bob.page).getByRole("button", { name: "Send 7" }).click();
-    await boardOf(bob.page).getByText("7 vs. 8: opponent wins.").waitFor();
+    await boardOf(bob.page).getByRole("img", { name: "Opponent: 4 coins" }).waitFor();
     await expectAccessible(bob.page);
     await playOut([ada.page, bob.page], /^Send/);
     // Both are paired again by themselves.
@@ -170,6 +170,7 @@ describe("Two people without a wallet", () => {
     const page = await bob.context.newPage();
     await page.goto(tables.at(-1) ?? "");
     await button(page, "Replay").click(SLOW);
+    await page.getByRole("slider").fill("2");
     await boardOf(page).getByText("Paper vs. rock: point to you").waitFor();
     await audit(page, "replay-phone");
     await button(page, "Result").click();

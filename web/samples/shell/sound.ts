@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 
-/** Sound effects as ZzFX parameter lists, which begin with volume, randomness, frequency, attack, sustain and release. */
+/** Sound effects as ZzFX parameter lists: volume, randomness, frequency, attack, sustain, release, and so on. */
 const SOUNDS = {
   card: [0.35, 0.1, 520, 0.01, 0.01, 0.07, 4, 1, -8],
   knock: [0.7, 0.1, 190, 0, 0.01, 0.07, 1, 1, -6],

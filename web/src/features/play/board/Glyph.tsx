@@ -1,4 +1,4 @@
-/** The SVG path of each icon that only tables use, on a grid of 24 by 24. They load with the table, not the app shell. */
+/** The SVG paths of the icons that only tables use, on a grid of 24 by 24. They stay out of the app shell. */
 const PATHS = {
   sound: "M4 10v4h3l5 4V6l-5 4zM15.5 9.5a3.5 3.5 0 0 1 0 5M18 7a7 7 0 0 1 0 10",
   muted: "M4 10v4h3l5 4V6l-5 4zM16 9.5l5 5M21 9.5l-5 5",
