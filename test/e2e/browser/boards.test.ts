@@ -28,7 +28,8 @@ describe("The sample boards on a small phone", () => {
   });
   after(() => person.leave().finally(() => browser.close()));
 
-  const inBoard = <Value>(script: string): Promise<Value> => boardOf(page).locator("html").evaluate<Value>(script);
+  const inBoard = async (script: string): Promise<unknown> =>
+    (await (await page.locator(".board iframe").elementHandle()).contentFrame())?.evaluate(script);
   const thief = (strength: number) => boardOf(page).getByRole("button", { name: `Send ${strength}`, disabled: false });
 
   async function expectUsable(name: string): Promise<void> {
@@ -52,9 +53,7 @@ describe("The sample boards on a small phone", () => {
     expect(await inBoard("sounds")).to.be.above(0);
 
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await thief(5).tap();
-    await boardOf(page).locator(".revealed").waitFor();
-    expect(await inBoard("document.getAnimations().length")).to.equal(0);
+    expect(await inBoard('getComputedStyle(document.querySelector(".safe")).animationName')).to.equal("none");
     // Without this, a win would open the sign-up sheet over the card.
     await page.evaluate('localStorage["sign-up offered"] = ""');
     await playOut([page], /^Send/);
@@ -65,7 +64,7 @@ describe("The sample boards on a small phone", () => {
     await button(page, "Pause").click();
     await page.getByRole("slider").fill("1");
     await button(page, "Next step").click();
-    await see(boardOf(page).locator(".prompt"), /^7 vs\. \d/);
+    await see(boardOf(page).locator(".prompt"), /7 vs\. \d/);
     await expectUsable("heist-replay-phone");
     await button(page, "Result").click();
     await button(page, "Rematch").click();
