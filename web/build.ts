@@ -21,14 +21,16 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
-const INBOX_SOURCES = /features.(inbox.(InboxWatch|sources)|.+\binbox)\.tsx?$/;
+const INBOX_SOURCES =
+  /features.(inbox.(InboxWatch|sources)|.+\binbox|people.savings.watched)\.tsx?$|api.(invitations|lobby)\.ts$/;
 /**
  * Groups of modules that always load together, and therefore compress better as one chunk. Groups are filled in this
  * order, and by default each also includes its modules' imports.
  */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
-  { name: "shell", test: /src.app.start\.tsx/ },
+  { name: "shell", test: /src.(app.start|ui.parts|chain.Starting)\.tsx/ },
+  { name: "home", test: /features.home./ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
   { name: "inbox", test: INBOX_SOURCES, includeDependenciesRecursively: false },
@@ -48,7 +50,7 @@ const SOLVE_IN_WORKER = {
 };
 
 /** The code behind the main tabs and the sign-in sheet, which most visitors open. */
-const PRELOADED = /src.(account|app|features.(play|market|earn|wallet|inbox|world.WorldPage))\b/;
+const PRELOADED = /src.(account|app|features.(home|play|market|earn|wallet|inbox|world.WorldPage))\b/;
 
 /**
  * Chooses the lazy chunks whose imports are downloaded in parallel with them. The first page's script has to list those
@@ -76,10 +78,12 @@ async function buildWebApp(): Promise<void> {
     name: "collect",
     renderChunk: (_code: string, { moduleIds }: { moduleIds: string[] }) => void bundled.push(...moduleIds),
   };
+  const chinese = mergeChinese();
   const { plugin: preloading, resolveDependencies } = selectivePreloading();
   await build({
     plugins: [collect, SOLVE_IN_WORKER, preloading],
     worker: { plugins: () => [collect] },
+    define: { CHINESE_PATH: JSON.stringify(chinese.path) },
     configFile: false,
     root: __dirname,
     logLevel: "warn",
@@ -101,6 +105,7 @@ async function buildWebApp(): Promise<void> {
       },
     },
   });
+  writeFileSync(join(DRAFT, chinese.path), chinese.json);
   const paths = ["/", ...ROUTES.map(({ pattern }) => pattern)];
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(paths));
   await bundle({
@@ -113,6 +118,15 @@ async function buildWebApp(): Promise<void> {
   writeFileSync(join(DRAFT, WORLD_FILE), await world);
   writeFileSync(join(DRAFT, `${WORLD_FILE}.gz`), gzipSync(await world));
   writeSamples(await samples);
+}
+
+/** Merges the Chinese translations of all folders into one file, whose path contains a hash of its content. */
+function mergeChinese(): { readonly path: string; readonly json: string } {
+  const source = join(__dirname, "src");
+  const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith("zh.json"));
+  const catalogues = files.sort().map((file) => JSON.parse(readFileSync(join(source, file), "utf8")));
+  const json = JSON.stringify(Object.assign({}, ...catalogues));
+  return { path: `/assets/zh-${createHash("sha256").update(json).digest("hex").slice(0, 8)}.json`, json };
 }
 
 /**

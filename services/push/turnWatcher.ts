@@ -104,7 +104,12 @@ export class TurnWatcher {
     for (const { player, owner, nonce } of session.players) {
       // While anyone may move, a player who already has is notified too. That must not suppress their next own turn.
       if (turn === ANYONE || turn === BigInt(player))
-        notify({ occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`, owner, message: { kind: "move", id }, seconds });
+        notify({
+          occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`,
+          owner,
+          message: { kind: "move", id },
+          seconds,
+        });
     }
   }
 }

@@ -75,7 +75,8 @@ function rowsOf(bytes: Uint8Array): readonly Row[] | BadLine {
   try {
     parse(text.replaceAll(/\r\n?/g, "\n"), {
       ...{ delimiter, trim: true, relax_column_count: true },
-      on_record: (cells, { lines }) => void (cells.some(Boolean) && rows.push({ line: lines, cells, mayGroupWithPoints: delimiter === ";" })),
+      on_record: (cells, { lines }) =>
+        void (cells.some(Boolean) && rows.push({ line: lines, cells, mayGroupWithPoints: delimiter === ";" })),
     });
     return rows;
   } catch (error) {
@@ -95,7 +96,11 @@ function columnsOf(heading: readonly string[]): Columns {
 }
 
 /** Returns a row's entry, or the reason why it is invalid. */
-function entryOf({ cells, mayGroupWithPoints }: Omit<Row, "line">, columns: Columns, unit: Unit): AirdropEntry | string {
+function entryOf(
+  { cells, mayGroupWithPoints }: Omit<Row, "line">,
+  columns: Columns,
+  unit: Unit,
+): AirdropEntry | string {
   const [address = "", amount = ""] = [cells[columns.account], cells[columns.amount]];
   if (cells.length !== columns.count)
     return `expected ${columns.count} columns, with an address and an amount, but found ${cells.length}`;

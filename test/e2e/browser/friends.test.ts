@@ -118,7 +118,9 @@ describe("A guest and the owner of a wallet", () => {
   it("load at most 40 kB more for a conversation than for a game", async () => {
     const { page, leave } = await newPerson(browser, (await playground()).webApp.url);
     await page.goto("/play/tic-tac-toe");
-    await button(page, "Play now").waitFor();
+    // A game loads the code for accounts only when it is needed.
+    await button(page, "Play now").click();
+    await page.getByRole("dialog").waitFor();
     const known = await scriptsOf(page);
     await page.goto(`/friends/0x${"1".repeat(40)}`);
     await button(page, "Enable chat").waitFor();

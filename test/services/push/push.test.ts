@@ -301,7 +301,10 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       it("reports a player's own turn as a new occasion after a turn that was open to everyone", async () => {
         const occasions = new Set<string>();
-        const [api, notify] = [{ session: () => sessionAfter([]) }, ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion)];
+        const [api, notify] = [
+          { session: () => sessionAfter([]) },
+          ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion),
+        ];
         for (const turn of [ANYONE, 0n, 0n]) {
           const rulesOf = async () => Object.assign(Object.create(rules), { turn: async () => turn });
           turns = new TurnWatcher({ store, api, clock, log, rulesOf, notify });

@@ -4,7 +4,6 @@ import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "./AccountBar";
 import { OpenTables } from "../features/play/OpenTables";
-import { Home } from "../features/home/Home";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
@@ -25,6 +24,9 @@ function RoutePage({ route: { load, app }, id }: { readonly route: PageRoute; re
     return <NoSuchPage title={t("This feature is not available on this network.")} />;
   return <Lazy key={path} load={load} props={{ id }} />;
 }
+
+const home = async () => (await import("../features/home/Home")).Home;
+const HomePage = () => <Lazy load={home} props={{}} />;
 
 /** The pages that show the player's open tables in their own layout. */
 const LISTS_OPEN_TABLES = ["/", "/inbox"];
@@ -101,7 +103,9 @@ function Shell() {
         <Boundary>
           <Banners />
           {!LISTS_OPEN_TABLES.includes(path) && <OpenTables />}
-          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
+          <Router>
+            {[<Route path="/" component={HomePage} />, ...PAGES, <Route default component={OtherPage} />]}
+          </Router>
         </Boundary>
         <Toast path={path} />
       </main>

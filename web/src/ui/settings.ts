@@ -3,7 +3,8 @@ import { setLanguage } from "./language";
 /** The supported languages, keyed by language tag, each with its native name. */
 export const LANGUAGES = { en: "English", "zh-Hans": "简体中文" } as const;
 
-const CHINESE = import.meta.glob<string>("../**/zh.json", { eager: true, query: "?url", import: "default" });
+/** The path of the Chinese translations, which the build merges from all `zh.json` files. */
+declare const CHINESE_PATH: string;
 
 export const language = (): string =>
   localStorage.getItem("language") ?? (navigator.language.startsWith("zh") ? "zh-Hans" : "en");
@@ -22,9 +23,10 @@ export function choose(setting: "language" | "theme", value: string): void {
 export async function applySettings(): Promise<void> {
   document.documentElement.dataset.theme = theme();
   if (language() !== "zh-Hans") return;
-  const loading = Object.values(CHINESE).map(async (url) => (await fetch(url)).json() as Promise<object>);
-  const catalogues = await Promise.all(loading).catch(() => undefined);
-  if (catalogues === undefined) return;
-  setLanguage("zh-Hans", Object.assign({}, ...catalogues) as Record<string, string>);
+  const catalogue: Record<string, string> | undefined = await fetch(CHINESE_PATH)
+    .then((response) => (response.ok ? response.json() : undefined))
+    .catch(() => undefined);
+  if (catalogue === undefined) return;
+  setLanguage("zh-Hans", catalogue);
   document.documentElement.lang = "zh-Hans";
 }

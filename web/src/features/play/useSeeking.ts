@@ -8,7 +8,6 @@ import type { SessionId } from "../../../../sdk/layer2/terms";
 import { findTable, playBots } from "../../../../sdk/site/lobby";
 import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
 import { isFast } from "../../../../sdk/site/tableSettings";
-import { becomePlayer } from "../../account/player";
 import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
 import { ownItem } from "../../account/items";
@@ -41,7 +40,7 @@ export function useSeeking() {
   const sit = async (ticket: MatchmakingTicket, itemId: bigint, given?: PlayerAccount): Promise<string | undefined> => {
     next.current = undefined;
     const { signal } = (ended.current = new AbortController());
-    const player = given ?? (await becomePlayer(ticket, signal));
+    const player = given ?? (await (await import("../../account/player")).becomePlayer(ticket, signal));
     const item = itemId === 0n ? undefined : await ownItem(player, itemId);
     activeTicket.value = ticket;
     sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
@@ -64,10 +63,12 @@ export function useSeeking() {
    */
   const seek = (ticket: MatchmakingTicket, itemId = 0n, { player, onStart, onFailure }: SeekOptions = {}): void =>
     attempt.run(async () => {
-      const table = await sit(ticket, itemId, player).catch((error: unknown) => {
-onFailure?.();
-throw error;
-}).finally(() => (stage.value = undefined));
+      const table = await sit(ticket, itemId, player)
+        .catch((error: unknown) => {
+          onFailure?.();
+          throw error;
+        })
+        .finally(() => (stage.value = undefined));
       if (table === undefined) return;
       onStart?.(table);
       route(tablePath(table));

@@ -183,7 +183,8 @@ function Share({ link, game }: { readonly link: string; readonly game: string })
   const isCopied = useSignal(false);
   const share = async (): Promise<void> => {
     // Closing the share dialog is not an error.
-    if (typeof navigator.share === "function") return navigator.share({ title: game, url: link }).catch(() => undefined);
+    if (typeof navigator.share === "function")
+      return navigator.share({ title: game, url: link }).catch(() => undefined);
     await navigator.clipboard.writeText(link);
     isCopied.value = true;
   };

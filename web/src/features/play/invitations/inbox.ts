@@ -1,4 +1,9 @@
-import { INVITATIONS_PATH, MAX_INVITATIONS, invitationPath, type Invitation } from "../../../../../protocol/api/invitations";
+import {
+  INVITATIONS_PATH,
+  MAX_INVITATIONS,
+  invitationPath,
+  type Invitation,
+} from "../../../../../protocol/api/invitations";
 import { ask } from "../../../../../sdk/site/server";
 import { server } from "../../../chain/networkState";
 import type { InboxEntry, InboxSource } from "../../../chain/webApps";

@@ -32,7 +32,8 @@ export function useMeeting(invitation: Invitation) {
   // A ticket for other players, or one that is no longer wanted, is withdrawn. The next effect then submits the new one.
   useEffect(() => seeking.cancel, [`${wanted?.players}`]);
   useEffect(() => {
-    if (seeking.isBusy || !wanted || ready === undefined || ready !== readiness.value || Date.now() >= ready.until) return;
+    if (seeking.isBusy || !wanted || ready === undefined || ready !== readiness.value || Date.now() >= ready.until)
+      return;
     // The move clock starts as soon as the last seat is taken.
     import("../table/TablePage").catch(() => undefined);
     const { player, item, settings } = ready;

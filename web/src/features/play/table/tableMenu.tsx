@@ -1,10 +1,12 @@
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { NotificationSwitch } from "../../../account/NotificationSwitch";
 import { remembered } from "../../../account/remembered";
 import { t } from "../../../ui/language";
+import { Lazy } from "../../../ui/Lazy";
 import { showSheet } from "../../../ui/Sheet";
 import { BoardNotice } from "../board/BoardFrame";
 import { RulesList } from "../RulesList";
+
+const notificationSwitch = async () => (await import("../../../account/NotificationSwitch")).NotificationSwitch;
 
 /**
  * Opens a sheet with a table's rules and settings.
@@ -17,7 +19,7 @@ export function showMenu({ manifest }: HostedGame, clock: string | undefined, re
       <RulesList manifest={manifest} />
       {clock && <p>{clock}</p>}
       <div class="actions">
-        {clock && remembered.value && <NotificationSwitch />}
+        {clock && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{}} />}
         <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>
       </div>
       {clock && <p class="muted">{t("Anyone with this page’s link can watch.")}</p>}
