@@ -2,7 +2,7 @@ import { formatEther, type ErrorDescription } from "ethers";
 import { findExplanation } from "../protocol/errorExplanations";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
-import { classifyRejection } from "../runtime/txManager/broadcastError";
+import { classifyRejection } from "../protocol/broadcastError";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
 
 /**

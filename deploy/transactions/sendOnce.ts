@@ -8,7 +8,7 @@ import {
   type TransactionRequest,
   type TransactionResponse,
 } from "ethers";
-import { classifyRejection, minPriceOf, type BroadcastRejection } from "../../runtime/txManager/broadcastError";
+import { classifyRejection, minPriceOf, type BroadcastRejection } from "../../protocol/broadcastError";
 import { lostEndpoint, nodeErrorOf } from "../rpcErrors";
 
 /** A transaction with a fixed nonce. However often it is sent, it can be mined only once. */

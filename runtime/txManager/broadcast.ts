@@ -1,4 +1,4 @@
-import { classifyRejection, minPriceOf, type BroadcastRejection } from "./broadcastError";
+import { classifyRejection, minPriceOf, type BroadcastRejection } from "../../protocol/broadcastError";
 import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";

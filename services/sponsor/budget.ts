@@ -105,12 +105,21 @@ export class Budget {
   }
 
   /** Records spending, and deletes the records of earlier days. */
-  async spend(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+  spend(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+    return this.record(purpose, [...new Set([EVERYBODY, client])], wei);
+  }
+
+  /** Charges only a client's own limit, for a later payment that is charged to the total budget when it is made. */
+  spendAhead(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+    return this.record(purpose, [client], wei);
+  }
+
+  private async record(purpose: Purpose, clients: readonly string[], wei: bigint): Promise<void> {
     const [day, gwei] = [this.day, gweiOf(wei)];
     await this.db.deleteFrom("sponsor_spending").where("day", "<", day).execute();
     await this.db
       .insertInto("sponsor_spending")
-      .values([...new Set([EVERYBODY, client])].map((each) => ({ day, purpose, client: each, gwei })))
+      .values(clients.map((each) => ({ day, purpose, client: each, gwei })))
       .onConflict((conflict) =>
         conflict.columns(["day", "purpose", "client"]).doUpdateSet({ gwei: sql`sponsor_spending.gwei + ${gwei}` }),
       )

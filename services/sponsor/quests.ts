@@ -64,7 +64,8 @@ export class Quests {
 
   /**
    * Registers a player's running table, so that its game counts towards a quest. For the player's first table in a
-   * quest, the gas of the entire claim is charged to the daily limit of the client's IP address.
+   * quest, the gas of the entire claim and the gas that comes with the reward are charged to the daily limit of the
+   * client's IP address.
    *
    * Throws NOT_SPONSORED, UNKNOWN_TABLE, RATE_LIMITED, or the errors of `Budget.demand`.
    */
@@ -92,6 +93,8 @@ export class Quests {
     const costs = {
       first: await account.costOf(GAS.claim + GAS.record * BigInt(lacking(terms, [])), signal),
       further: await account.costOf(GAS.record, signal),
+      // The player's balance does not count, because it can be emptied before the claim.
+      gift: await this.gas.maxCost(signal),
     };
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.watch(row, shareOf(client), costs));
@@ -101,7 +104,11 @@ export class Quests {
    * Stores a seat to track, and charges the budget if necessary. A new seat never replaces an existing one, because
    * anyone can give a player seats through `ChangeOwner`.
    */
-  private async watch(seat: Seat & { until: bigint }, client: string, costs: Record<"first" | "further", bigint>) {
+  private async watch(
+    seat: Seat & { until: bigint },
+    client: string,
+    costs: Record<"first" | "further" | "gift", bigint>,
+  ) {
     const { db, budget, clock } = this.deps;
     const player = { quest: seat.quest, owner: seat.owner };
     const own = await db
@@ -112,9 +119,10 @@ export class Quests {
     if (own.some(({ opening }) => opening === seat.opening)) return;
     const isFirst = (await this.rowOf(player)) === undefined;
     if (isFirst || own.length >= MAX_SEATS) {
-      const cost = isFirst ? costs.first : costs.further;
-      await budget.demand("quests", client, cost);
+      const [cost, gift] = isFirst ? [costs.first, costs.gift] : [costs.further, 0n];
+      await budget.demand("quests", client, cost + gift);
       await budget.spend("quests", client, cost);
+      await budget.spendAhead("quests", client, gift);
     }
     const row = {
       ...player,

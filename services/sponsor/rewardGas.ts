@@ -1,5 +1,6 @@
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
+import { ReadCache } from "../../runtime/chain/readCache";
 import { Mutex } from "../../sdk/mutex";
 import { EVERYBODY } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
@@ -12,6 +13,8 @@ import type { SponsorDeps } from "./sponsorDeps";
 const DEPOSIT_GAS = 750_000n;
 /** Highest gas estimate for the payment itself. The cap is needed because an account can have code (EIP-7702). */
 const PAYMENT_GAS = 50_000n;
+/** Time for which requests share the result of reading the deposit fee. */
+const FEE_CACHE_MS = 60_000;
 
 /**
  * Gives players the gas to use their quest rewards. A reward is minted on layer 1, and only its owner can deposit it to
@@ -19,8 +22,17 @@ const PAYMENT_GAS = 50_000n;
  */
 export class RewardGas {
   private readonly mutex = new Mutex();
+  private readonly fees: ReadCache<bigint>;
 
-  constructor(private readonly deps: SponsorDeps) {}
+  constructor(private readonly deps: SponsorDeps) {
+    this.fees = new ReadCache(FEE_CACHE_MS, deps.clock);
+  }
+
+  /** Returns what `give` costs at current prices, in wei, for a player who has no BNB. */
+  async maxCost(signal: AbortSignal): Promise<bigint> {
+    const fee = await this.fees.get("deposit", () => this.depositFee(signal));
+    return fee + (await this.deps.account.costOf(DEPOSIT_GAS + PAYMENT_GAS, signal));
+  }
 
   /**
    * Tops up the layer 1 balance of a player who has received a quest's reward, at most once per quest.
@@ -29,8 +41,8 @@ export class RewardGas {
   give(quest: bigint, owner: string, signal: AbortSignal): Promise<boolean> {
     // Without the mutex, concurrent claims would all pass the same budget check.
     return this.mutex.runExclusive(async () => {
-      const { account, budget, rollup, log } = this.deps;
-      const fee = PRICE_MARGIN * (await account.view(ROLLUP, rollup, "depositPrice", [], signal));
+      const { account, budget, log } = this.deps;
+      const fee = await this.depositFee(signal);
       const value = fee + (await account.costOf(DEPOSIT_GAS, signal)) - (await account.balanceOf(owner, signal));
       if (value <= 0n) return true;
       const cost = value + (await account.costOf(PAYMENT_GAS, signal));
@@ -42,5 +54,10 @@ export class RewardGas {
       if (!sent.known && succeeded(sent)) log.info({ quest, owner, wei: value }, "gas for a quest reward sent");
       return true;
     });
+  }
+
+  private async depositFee(signal: AbortSignal): Promise<bigint> {
+    const { account, rollup } = this.deps;
+    return PRICE_MARGIN * (await account.view(ROLLUP, rollup, "depositPrice", [], signal));
   }
 }

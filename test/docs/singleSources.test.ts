@@ -22,6 +22,6 @@ describe("The programs and tasks", () => {
     const lists = await filesWith(
       /\/[^/\n]*(underpriced|already.{0,2}known|nonce.{0,8}too low|pool is full)[^/\n]*\/i/,
     );
-    expect(lists).to.deep.equal(["runtime/txManager/broadcastError.ts"]);
+    expect(lists).to.deep.equal(["protocol/broadcastError.ts"]);
   });
 });

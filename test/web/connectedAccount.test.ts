@@ -8,9 +8,11 @@ import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { assetsOn } from "../../web/src/features/wallet/assets";
 import { delegation } from "../../web/src/features/earn/delegations";
-import { deposit, depositFee } from "../../web/src/chain/layer2";
+import { deposit } from "../../web/src/features/wallet/deposit";
+import { depositFee } from "../../web/src/chain/layer2";
 import type { Token } from "../../web/src/chain/site";
 import { assetsOnLayer2 } from "../../web/src/features/wallet/layer2Assets";
+import { cancellable } from "../../web/src/features/wallet/funding/cancellable";
 import { moveAll } from "../../web/src/features/wallet/moveAll";
 import { owedOn } from "../../web/src/features/wallet/owed";
 import { readPledges } from "../../web/src/features/earn/pledgeView";
@@ -488,6 +490,56 @@ describe("A holder, by the pages' code", () => {
     const { journal } = connectAccount(scene.site, user, user.store, user.review);
     const poll = async () => (await journal.poll(scene.site, journal.entries()[0]?.id ?? ""))?.state;
     expect([await poll(), await poll()], "after a reload").to.deep.equal(["sent", "done"]);
+  });
+
+  describe("whose transaction a node rejects", () => {
+    const pay = () => {
+      const reloaded = connectAccount(scene.site, user, user.store, user.review);
+      const call = { chainId: scene.site.home.chainId, to: FRIEND, data: "0x", value: 1n };
+      return codeOf(transact(reloaded, { label: "Pay", call }));
+    };
+
+    it("is not blocked, and retries with the same nonce although the node counts it as pending", async () => {
+      for (const reason of ["transaction underpriced", "insufficient funds for gas * price + value"]) {
+        scene.script.chain = fail("eth_sendRawTransaction", new Error(reason));
+        expect([await pay(), user.journal.entries()]).to.deep.equal(["NODE_REJECTED", []]);
+      }
+      const next = toQuantity((await ethers.provider.getTransactionCount(user.address)) + 1);
+      scene.script.chain = (method, [, tag]) =>
+        method === "eth_getTransactionCount" && tag === "pending" ? next : undefined;
+      expect([await pay(), await pay(), await nativeBalance(FRIEND)]).to.deep.equal(["done", "done", 2n]);
+    });
+
+    it("is warned once if it was mined anyway", async () => {
+      scene.script.chain = (method, params) =>
+        method === "eth_sendRawTransaction"
+          ? network.provider.send(method, [...params]).then(() => Promise.reject(new Error("transaction underpriced")))
+          : undefined;
+      expect(await pay()).to.equal("NODE_REJECTED");
+      delete scene.script.chain;
+      expect([await pay(), await nativeBalance(FRIEND), await pay()]).to.deep.equal(["NONCE_MOVED", 1n, "done"]);
+    });
+
+    it("stops sending it again", async () => {
+      scene.script.chain = fail("eth_sendRawTransaction", new Error("request timed out"));
+      expect(await pay()).to.equal("PENDING");
+      scene.script.chain = fail("eth_sendRawTransaction", new Error("transaction underpriced"));
+      expect(await user.journal.poll(scene.site, user.journal.entries()[0]?.id ?? "")).to.include({
+        state: "replaced",
+      });
+    });
+  });
+
+  it("sends nothing after a cancellation, even one that comes while its key is signing", async () => {
+    const closed = new AbortController();
+    scene.script.wallet = (method) => void (method === SEND && closed.abort());
+    const attempt = async () => codeOf(transact(cancellable(user, closed.signal), await node()));
+    expect([await attempt(), await attempt()]).to.deep.equal(["CANCELLED", "CANCELLED"]);
+    expect([scene.prompts, user.journal.entries(), await nativeBalance()]).to.deep.equal([
+      [SEND],
+      [],
+      parseEther("200"),
+    ]);
   });
 
   it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {

@@ -32,7 +32,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
   });
   after(() => engine.close().then(() => server.stop()));
 
-  /** Player `n` sits at the tables from `100 * n` on. A network address can pay for three quests. */
+  /** Player `n` sits at the tables from `100 * n` on. A network address can pay for one quest with its reward gas. */
   function scene(estimate: (key: string) => bigint = () => 100_000n, succeeded = true) {
     const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[], readers: [] as string[] };
     const clock = { now: () => world.now, monotonic: () => world.now };
@@ -67,7 +67,13 @@ describe("The sponsor's quests on PostgreSQL", () => {
       clock,
     );
     const quests = new Quests({
-      ...{ db, clock, config: { games: [1], bots: { bot: "easy" } }, sequencer: { session }, log: { info: () => undefined } },
+      ...{
+        db,
+        clock,
+        config: { games: [1], bots: { bot: "easy" } },
+        sequencer: { session },
+        log: { info: () => undefined },
+      },
       budget,
       account: { send, view, forVisitor, balanceOf, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
@@ -101,7 +107,14 @@ describe("The sponsor's quests on PostgreSQL", () => {
   it("hold an address's limit against requests at once", async () => {
     const { sit } = scene();
     const responses = await Promise.allSettled([1, 2, 3, 4, 5, 6].map((player) => sit(100 * player, "thief")));
-    expect(responses.filter(({ status }) => status === "fulfilled")).to.have.length(3);
+    expect(responses.filter(({ status }) => status === "fulfilled")).to.have.length(1);
+  });
+
+  it("charge the gas that comes with a reward to the address that asks, and not yet to the total", async () => {
+    const { sit, budget } = scene();
+    await sit(100, "thief");
+    expect(await budget.spent("quests")).to.equal(550_000n * GWEI);
+    expect(await budget.spent("quests", "thief")).to.equal((550_000n + 800_002n) * GWEI);
   });
 
   it("keep a player's table, however many longer ones a stranger names", async () => {

@@ -26,7 +26,9 @@ import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/ui/review";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
+import { installApps } from "../../../web/src/chain/webApps";
 import { cashOut, forceOut } from "../../../web/src/features/wallet/exits";
+import { plansFor } from "../../../web/src/features/wallet/funding/plans";
 import { inTransit } from "../../../web/src/features/wallet/inTransit";
 import { assetsOnLayer2 } from "../../../web/src/features/wallet/layer2Assets";
 import { codeOf, failureOf } from "../../support/failures";
@@ -61,6 +63,12 @@ interface Script {
   isUnavailable?: boolean;
   /** Makes submissions fail, either before they reach the sequencer or after it has executed them. */
   drops?: "requests" | "responses" | undefined;
+  /** True if the sequencer has no receipts, and rejects every transaction because of its nonce. */
+  forgets?: boolean;
+  /** The sponsor's fast withdrawal limit, in wei. */
+  max?: bigint;
+  /** The balance of every address on layer 1. */
+  wei?: bigint;
   /** Answers about a running table that are lost. */
   losses?: number;
   /** Wei that the vault keeps for the receiver. */
@@ -76,6 +84,8 @@ interface Script {
 function serverOf({ baseUrl, api }: Scene, script: Script): Server {
   const layer1 = ({ method, params }: { method: string; params: [{ data: string }] }): unknown => {
     if (method === "eth_getCode") return "0x";
+    if (method === "eth_gasPrice") return "0x1";
+    if (method === "eth_getBalance") return toQuantity(script.wei ?? 0n);
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
     if (call?.name === "owed") return ROLLUP_VAULT.dynamic.encodeFunctionResult("owed", [script.owed ?? 0n]);
@@ -87,7 +97,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
   const fetcher: Fetch = async (url, init) => {
     const { pathname } = new URL(url);
     if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as { signed: string });
-    if (pathname.startsWith("/sponsor")) return Response.json({});
+    if (pathname.startsWith("/sponsor")) return Response.json({ max: `${script.max ?? 0n}` });
+    if (script.forgets === true && pathname.startsWith("/rollup/transactions"))
+      return Response.json({ results: [{ error: "NONCE_USED" }] }, { status: init.body === undefined ? 404 : 200 });
     if (pathname === "/rpc") {
       const calls = JSON.parse(init.body ?? "") as Parameters<typeof layer1>[0];
       const result = (call: typeof calls, id = 0) => ({ id, result: layer1(call) });
@@ -173,8 +185,9 @@ function accountAt(scene: Scene, script: Script) {
   const contracts = Object.fromEntries(
     CORE_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
   ) as OnchainConfig["contracts"];
+  const optional = { SwapRouter: VENUE.rollup };
   const chains = [
-    { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup },
+    { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup, optional },
   ];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
   const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
@@ -345,6 +358,86 @@ describe("A guest of the pages", () => {
         expect((await assetsOnLayer2(user.site, user.address)).rows[0]?.amount).to.equal(FUNDS - 2n * STAKE);
       }));
   }
+
+  for (const isReloaded of [false, true]) {
+    it(`is warned before it repeats a transfer whose receipt is hidden${isReloaded ? ", after a reload" : ""}`, () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = { drops: "responses" };
+        let { user } = accountAt(scene, script);
+        const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
+        const pay = () => codeOf(coins!.send(user, walletOf(1).address, STAKE));
+        expect(await pay()).to.equal("PENDING");
+        Object.assign(script, { drops: undefined, forgets: true });
+        if (isReloaded) user = connectAccount(user.site, user, user.store, user.review);
+        await user.journal.poll(user.site, user.journal.entries()[0]?.id ?? "");
+        script.forgets = false;
+        expect([await pay(), await pay()]).to.deep.equal(["NONCE_MOVED", "done"]);
+      }));
+  }
+
+  describe("that covers a shortfall", () => {
+    const progress = (signal = new AbortController().signal) => ({ signal, report: () => undefined });
+
+    async function withdrawalPlan(scene: Scene, script: Script) {
+      const account = accountAt(scene, Object.assign(script, { max: FUNDS }));
+      const { plans } = await plansFor(account.user, {
+        token: account.nativeToken,
+        amount: STAKE,
+        held: 0n,
+        message: "",
+      });
+      return { ...account, plan: plans[0]! };
+    }
+
+    it("is told that its action was not sent if the withdrawal is left pending", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { plan, reviews } = await withdrawalPlan(scene, { drops: "responses" });
+        expect([await codeOf(plan.run(progress())), reviews]).to.deep.equal(["NOT_FUNDED", []]);
+      }));
+
+    it("reviews the withdrawal again if it is no longer fast, and does not wait for it", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = {};
+        const { plan, reviews } = await withdrawalPlan(scene, script);
+        script.max = 0n;
+        expect([await codeOf(plan.run(progress())), reviews.length]).to.deep.equal(["NOT_FUNDED", 1]);
+      }));
+
+    it("signs no withdrawal after it has cancelled, but can withdraw later", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { plan, user, nativeToken } = await withdrawalPlan(scene, {});
+        expect(await codeOf(plan.run(progress(AbortSignal.abort())))).to.equal("CANCELLED");
+        await cashOut(user, nativeToken, STAKE, user.address);
+        expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.lengthOf(1);
+      }));
+
+    it("waits for an earlier deposit before it sends another", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken: token } = accountAt(scene, { wei: FUNDS });
+        const values: Record<string, unknown> = { entry: 99, asset: 0, amount: 1 };
+        const event = ROLLUP_VAULT.dynamic.getEvent("Deposited")!;
+        const args = event.inputs.map(({ name, type }) => values[name] ?? (type === "address" ? user.address : 0));
+        const log = { address: user.site.contracts.RollupVault, ...ROLLUP_VAULT.dynamic.encodeEventLog(event, args) };
+        user.journal.put({ id: "first", label: "", chainId: NETWORK.chainId, at: 0, state: "done", logs: [log] });
+        const { plans } = await plansFor(user, { token, amount: STAKE, held: 0n, isLayer2: true, message: "" });
+        const closed = new AbortController();
+        const waiting = plans[0]!.run({ signal: closed.signal, report: () => closed.abort({ code: "WAITED" }) });
+        expect(await codeOf(waiting)).to.equal("WAITED");
+      }));
+
+    it("is shown the whole price of a purchase, although only a part of it has to be moved", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken } = accountAt(scene, { wei: 9n * STAKE, max: FUNDS });
+        const quotePurchase = async () => ({ costWei: 10n * STAKE, minOut: 1n, buy: async () => undefined });
+        installApps([{ contract: "SwapRouter", wallet: { quotePurchase } }]);
+        const token = { ...nativeToken, symbol: "GOLD", address: walletOf(5).address };
+        const { plans } = await plansFor(user, { token, amount: 1n, held: 0n, message: "" }).finally(() =>
+          installApps([]),
+        );
+        expect(plans[0]?.terms.leaves).to.equal("1 BNB");
+        expect(plans[0]?.terms.moves).to.match(/^0\.10\d+ BNB/);
+      }));
+  });
 
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
     withScene(rules, FUNDS, async (scene) => {

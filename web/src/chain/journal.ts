@@ -13,6 +13,7 @@ import {
   type RpcTransaction,
 } from "./outcome";
 import type { Site } from "./site";
+import type { Wallet } from "./wallet";
 import { t } from "../ui/language";
 
 /** Number of most recent entries that the journal keeps. Older entries are kept only while they are pending. */
@@ -52,12 +53,14 @@ export interface Entry extends Partial<Asked> {
   readonly signed?: string;
   /** True if the sponsor is forcing this layer 2 transaction through layer 1, so a rejection is not its outcome. */
   readonly isForced?: boolean;
+  /** True once a later layer 2 transaction has been checked against this one, which ended without a receipt. */
+  readonly isChecked?: true;
   /**
    * The transaction's status. These states need explanation:
    * - `asked`: the wallet has not returned a hash yet, or the sequencer has not responded yet.
    * - `proposed`: a contract account returned its own internal hash, and is waiting for its owners to approve.
    * - `cancelled`: the nonce was used by an empty transfer to the account itself, which is how wallets cancel.
-   * - `replaced`: the nonce was used by a different or unidentified transaction.
+   * - `replaced`: the nonce was used by a different or unidentified transaction, or sending it again was rejected.
    */
   readonly state: "asked" | "sent" | "proposed" | "done" | "failed" | "cancelled" | "replaced";
   readonly hash?: string;
@@ -96,6 +99,7 @@ export class Journal {
     private readonly store: TextStore,
     networkId: string,
     private readonly address: string,
+    private readonly wallet?: Wallet,
   ) {
     this.key = `transactions:${networkId}:${address.toLowerCase()}`;
   }
@@ -195,8 +199,11 @@ export class Journal {
     if (known !== null)
       return isSameAddress(known.from, address) ? { nonce: Number(known.nonce), isSeen: true } : undefined;
     const isMissing = hasNoKey ? hash !== undefined : Number(count) > entry.nonce;
-    if (!isMissing && entry.signed !== undefined && this.isResendDue(entry))
-      await rpc("eth_sendRawTransaction", entry.signed).catch(() => undefined);
+    if (!isMissing && entry.signed && this.wallet?.hasNoWindow && this.isResendDue(entry)) {
+      const resending = this.wallet.request({ method: "eth_sendRawTransaction", params: [entry.signed, this.store] });
+      if ((await resending.catch(({ code }: UserFacingError) => code)) === "NODE_REJECTED")
+        return { state: "replaced" };
+    }
     if (entry.displacedAt !== undefined && !entry.isSeen && !isMissing)
       return (await timeOf(chain)) > entry.displacedAt + PRIVATE_SECONDS ? { state: "replaced" } : undefined;
     const misses = isMissing ? (this.misses.get(id) ?? 0) + 1 : 0;

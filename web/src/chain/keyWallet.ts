@@ -7,8 +7,10 @@ import {
   toQuantity,
   type TypedDataField,
 } from "ethers";
+import { classifyRejection, type BroadcastRejection } from "../../../protocol/broadcastError";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
+import type { TextStore } from "./journal";
 import { UserFacingError } from "../ui/userFacingError";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
@@ -20,6 +22,9 @@ import { t } from "../ui/language";
  * balance on fees, even when the user reviews a multi-step payment only as a whole.
  */
 const MAX_FEE_WEI = 2n * 10n ** 16n;
+
+/** The errors of a node that do not rule out that it has the transaction, or that it will accept it shortly. */
+const INCONCLUSIVE: readonly BroadcastRejection[] = ["nonceUsed", "nonceAhead", "busy"];
 
 interface Owner {
   readonly address: string;
@@ -55,8 +60,13 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
           return (await sign(owner, TypedDataEncoder.hash(domain, own, message))).serialized;
         }
         case "eth_sendTransaction": {
-          const request = params[0] as Request & { readonly chainId: string };
-          return send(site.chain(Number(request.chainId)), owner, request, params[1] as OnSigned | undefined);
+          const [request, onSigned, store] = params as [Request & { readonly chainId: string }, OnSigned?, TextStore?];
+          return send(site.chain(Number(request.chainId)), owner, request, onSigned, store);
+        }
+        case "eth_sendRawTransaction": {
+          const [signed, store] = params as [string, TextStore?];
+          const transaction = Transaction.from(signed);
+          return broadcast(site.chain(Number(transaction.chainId)), transaction, store);
         }
         default:
           throw new UserFacingError("UNSUPPORTED", t("This account does not support that action."));
@@ -69,13 +79,37 @@ async function sign(owner: Owner, digest: string): Promise<Signature> {
   return Signature.from(await nobleSignatures.keyOf(await owner.unlock()).sign(digest));
 }
 
+/** Returns the key under which a store has the nonce of an account's rejected transaction, or an empty string. */
+const rejectedKey = ({ chainId }: Chain, address: string): string => `rejected:${chainId}:${address.toLowerCase()}`;
+
+/**
+ * Returns the nonce for a new transaction. A node can broadcast a transaction that it claims to have rejected, so the
+ * next one uses the same nonce, and at most one of the two is executed.
+ * @throws UserFacingError `NONCE_MOVED`, once, if the nonce of a rejected transaction has been used.
+ */
+async function nextNonce(chain: Chain, address: string, store: TextStore | undefined): Promise<number> {
+  const countAt = async (tag: string) => Number(await chain.rpc("eth_getTransactionCount", address, tag));
+  const rejected = store?.getItem(rejectedKey(chain, address));
+  if (!rejected) return countAt("pending");
+  const [mined, pending] = await Promise.all([countAt("latest"), countAt("pending")]);
+  if (mined <= Number(rejected)) return Math.min(pending, Number(rejected));
+  store?.setItem(rejectedKey(chain, address), "");
+  throw new UserFacingError(
+    "NONCE_MOVED",
+    t(
+      "Your last transaction may have gone through although the node rejected it. Nothing else was sent. Check your balances before you try again.",
+    ),
+  );
+}
+
 async function send(
-  { rpc, chainId }: Chain,
+  chain: Chain,
   owner: Owner,
   { to, data, value, gas, gasPrice }: Request,
   onSigned: OnSigned | undefined,
+  store: TextStore | undefined,
 ): Promise<string> {
-  const count = await rpc("eth_getTransactionCount", owner.address, "pending");
+  const nonce = await nextNonce(chain, owner.address, store);
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
     throw new UserFacingError(
       "GAS_PRICE_TOO_HIGH",
@@ -84,8 +118,8 @@ async function send(
   }
   const transaction = Transaction.from({
     type: 0,
-    chainId,
-    nonce: Number(count),
+    chainId: chain.chainId,
+    nonce,
     gasPrice,
     gasLimit: gas,
     to,
@@ -93,19 +127,35 @@ async function send(
     value,
   });
   transaction.signature = await sign(owner, transaction.unsignedHash);
-  const [hash, signed] = [transaction.hash as string, transaction.serialized];
-  onSigned?.({ hash, signed, nonce: transaction.nonce });
-  await rpc("eth_sendRawTransaction", signed).catch((cause: unknown) => {
-    // After a timeout, polling the hash reveals the outcome. Even after a rejection, the endpoint can still broadcast
-    // it.
+  onSigned?.({ hash: transaction.hash as string, signed: transaction.serialized, nonce });
+  // From here on, the journal tracks this nonce.
+  const key = rejectedKey(chain, owner.address);
+  if (store?.getItem(key) === `${nonce}`) store.setItem(key, "");
+  return broadcast(chain, transaction, store);
+}
+
+/**
+ * Sends a signed transaction to the chain's node, and returns its hash.
+ * @throws UserFacingError `NODE_REJECTED` if the node will not accept it, or `PENDING` after any other error of the node.
+ */
+async function broadcast(chain: Chain, transaction: Transaction, store: TextStore | undefined): Promise<string> {
+  await chain.rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
+    // After a timeout, polling the hash reveals the outcome.
     if (!(cause instanceof RpcError)) return;
-    const sentence = t(
-      "The blockchain node returned an error ({message}), but the transaction may still have been sent.",
-      {
-        message: cause.message.slice(0, 200),
-      },
-    );
-    throw new UserFacingError("PENDING", sentence, { cause });
+    const [kind, message] = [classifyRejection(cause), cause.message.slice(0, 200)];
+    if (kind === "known") return;
+    if (INCONCLUSIVE.includes(kind)) {
+      throw new UserFacingError(
+        "PENDING",
+        t("The blockchain node returned an error ({message}), but the transaction may still have been sent.", {
+          message,
+        }),
+        { cause },
+      );
+    }
+    store?.setItem(rejectedKey(chain, transaction.from as string), `${transaction.nonce}`);
+    const sentence = t("The blockchain node rejected the transaction ({message}). You can try again.", { message });
+    throw new UserFacingError("NODE_REJECTED", sentence, { cause });
   });
-  return hash;
+  return transaction.hash as string;
 }

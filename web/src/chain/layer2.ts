@@ -1,4 +1,4 @@
-import { ZeroAddress, hexlify, keccak256 } from "ethers";
+import { hexlify, keccak256 } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
@@ -11,13 +11,11 @@ import { apiOf, venueOf } from "../../../sdk/site/siteL2";
 import { Contract, isContract } from "./chain";
 import type { Found } from "./events";
 import { UserFacingError, isPending } from "../ui/userFacingError";
-import { Journal, LAYER_2, type Entry } from "./journal";
-import { Reverted } from "./reverted";
-import { nativeTokenOf, type Site, type Token } from "./site";
-import { balanceOf, spend } from "./spend";
-import { amountText, amountTextUp, durationText, exactText, withoutDust, type Unit } from "../ui/text";
+import { LAYER_2, type Entry, type Journal } from "./journal";
+import type { Site, Token } from "./site";
+import { amountText, withoutDust, type Unit } from "../ui/text";
 import { requireBalance, requireFunds, type ConnectedAccount } from "./transact";
-import { signTyped, type TypedData } from "./wallet";
+import { signTyped, type TypedData, type Wallet } from "./wallet";
 import { t } from "../ui/language";
 
 export type Balance = LeafNamed<"Balance">;
@@ -89,6 +87,10 @@ export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
 /** A client for one L2 account, which reports each transaction before it submits it. */
 interface Client {
   readonly account: L2Account;
+  /** The wallet of the current call. A caller can pass a restricted wallet, which must not apply to later calls. */
+  wallet: Wallet;
+  /** The journal entry of the last transaction for which this client got no receipt. */
+  unconfirmed?: string;
   onSubmit?: (signed: Uint8Array) => void;
 }
 
@@ -101,11 +103,35 @@ const clients = new WeakMap<Journal, Map<number, Client>>();
 async function newClient(user: ConnectedAccount, index: number): Promise<Client> {
   const api = sequencerOf(user.site);
   const submit = api.submit.bind(api);
-  const client: Client = { account: new L2Account(api, index, await l2Signer(user)) };
+  const wallet: Wallet = { ...user.wallet, request: (request) => client.wallet.request(request) };
+  const signer = await l2Signer({ ...user, wallet });
+  const client: Client = { account: new L2Account(api, index, signer), wallet: user.wallet };
   api.submit = async (transactions, ...rest) => {
     for (const signed of transactions) client.onSubmit?.(signed);
     return submit(transactions, ...rest);
   };
+  return client;
+}
+
+/**
+ * Returns the client for an L2 account. After a transaction without a receipt, the same client signs the next one, so
+ * that it reuses the nonce or throws `NONCE_MOVED`. Otherwise a sequencer could get a payment and its retry executed.
+ */
+async function clientOf(user: ConnectedAccount, index: number): Promise<Client> {
+  const { journal, wallet } = user;
+  const known = clients.get(journal) ?? new Map<number, Client>();
+  let client = known.get(index);
+  for (const entry of journal.entries()) {
+    const isOwn = entry.id === client?.unconfirmed;
+    if (isOwn && entry.state === "done") client = undefined;
+    if (entry.chainId !== LAYER_2 || entry.state !== "replaced" || entry.isChecked) continue;
+    journal.put({ ...entry, isChecked: true });
+    // This client does not know the nonce of a transaction from another tab, or from before a reload.
+    if (!isOwn) throw new SdkError("NONCE_MOVED", { context: { hash: entry.id } });
+  }
+  client ??= await newClient(user, index);
+  client.wallet = wallet;
+  clients.set(journal, known.set(index, client));
   return client;
 }
 
@@ -123,6 +149,7 @@ interface L2Action {
  * answer, the journal keeps sending the same bytes, also after a reload, and blocks other transactions meanwhile.
  * @throws UserFacingError `PENDING` or `FORCED` if the outcome is not known yet, or `STILL_OPEN` if that of an earlier
  *   transaction is not. Any other error means that the transaction was not executed.
+ * @throws SdkError `NONCE_MOVED`, once, if an earlier transaction may have been executed without a receipt.
  */
 export async function sendOnLayer2<Result>(
   user: ConnectedAccount,
@@ -131,9 +158,7 @@ export async function sendOnLayer2<Result>(
 ): Promise<Result> {
   const { journal } = user;
   journal.requireFree(LAYER_2);
-  const known = clients.get(journal) ?? new Map<number, Client>();
-  const client = known.get(account) ?? (await newClient(user, account));
-  clients.set(journal, known.set(account, client));
+  const client = await clientOf(user, account);
   let entry: (Entry & { readonly signed: string }) | undefined;
   client.onSubmit = (bytes) => {
     const [hash, signed] = [keccak256(bytes), hexlify(bytes)];
@@ -157,8 +182,7 @@ export async function sendOnLayer2<Result>(
       throw cause;
     }
     journal.put({ ...entry, state: "sent", isForced });
-    // The journal tracks the transaction from here on, so this client would never learn its outcome.
-    known.delete(account);
+    client.unconfirmed = entry.id;
     throw isForced
       ? new UserFacingError(
           "FORCED",
@@ -184,56 +208,11 @@ export async function requireKey(site: Site, account: string): Promise<void> {
   );
 }
 
-const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
-
 export const rollupOf = ({ home, network }: Site) => new Contract(home, network.rollup, ROLLUP);
 
 /** Returns the maximum fee for a deposit in wei, excluding gas. */
 export const depositFee = async (site: Site): Promise<bigint> =>
   PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
-
-/**
- * Deposits funds to layer 2. Only the native token may be deposited for an owner other than the connected account.
- * @param fee The maximum fee, as it was shown to the user.
- * @throws `RollupNotLaunched` if the rollup has not launched yet.
- */
-export async function deposit(
-  user: ConnectedAccount,
-  token: Token,
-  amount: bigint,
-  fee: bigint,
-  to = user.address,
-): Promise<void> {
-  const { site, address } = user;
-  // Check for the launch before querying the sequencer, which may not be running yet, and before approving a token.
-  const head = await rollupOf(site).read("head");
-  if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
-  const asset = token.asset as number;
-  const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
-  // Offering a withdrawal to cover a deposit would only move the same funds back and forth.
-  requireBalance(held, amount, token, site.home.name);
-  if (to === address) await requireDepositor(user);
-  const [first] = accounts;
-  const label = t("Deposit {what}", { what: amountText(amount, token) });
-  const open = async (account: number): Promise<number> => {
-    const opening = { label: t("Open a {symbol} balance", { symbol: token.symbol }), account };
-    return (await sendOnLayer2(user, opening, (client) => client.openBalance(asset))).leaves[0] as number;
-  };
-  // A deposit that does not specify an existing balance would open a second account.
-  const balance =
-    balancesIn(accounts, asset)[0]?.index ?? (first === undefined || to !== address ? 0 : await open(first.index));
-  const value = fee + (token.address === ZeroAddress ? amount : 0n);
-  const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
-  const terms = {
-    arrives: t("{amount} in your game balance", { amount: exactText(amount, token) }),
-    to,
-    when: t("In about a minute. Withdrawing later can take up to {site}.", { site: challengeText(site) }),
-    fee: t("up to {amount}", { amount: amountTextUp(fee, nativeTokenOf(site.home)) }),
-  };
-  const entry = await spend(user, { token, amount, call, terms, label });
-  // Add it to the receiver's journal too, so that the receiver's page shows the deposit as pending.
-  if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
-}
 
 /**
  * Like `requireFunds`, for the game balance. It resolves to the connected account's largest balance once that covers

@@ -23,6 +23,7 @@ export interface Shortfall extends Need {
 
 /**
  * Offers the user ways to cover a shortfall, and resolves once the funds have arrived. Rejects with `CANCELLED` if the
- * user declines, and with `PENDING` if the funds will arrive only after the challenge period.
+ * user declines, and with `NOT_FUNDED` if funds may be on their way but have not arrived. It never rejects with an
+ * error for which `mayHaveGone` is true, because the action that needs the funds has not been sent.
  */
 export type Funder = (shortfall: Shortfall) => Promise<void>;

@@ -45,7 +45,13 @@ export function connectAccount(
   store: TextStore,
   review: Reviewer,
 ): ConnectedAccount {
-  return { ...account, site, store, review, journal: new Journal(store, site.network.id, account.address) };
+  return {
+    ...account,
+    site,
+    store,
+    review,
+    journal: new Journal(store, site.network.id, account.address, account.wallet),
+  };
 }
 
 function shortfallText(held: bigint, needed: bigint, unit: Unit, place: string): string {
@@ -122,7 +128,9 @@ export async function transact(user: ConnectedAccount, { label, call, terms, ver
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
   let known: ChainEntry = asked;
   const onSigned: OnSigned = (signed) => (known = journal.put({ ...asked, ...signed, state: "sent", isSeen: true }));
-  const params = wallet.hasNoWindow ? [{ ...request, gasPrice: toQuantity(fee / gas) }, onSigned] : [request];
+  const params = wallet.hasNoWindow
+    ? [{ ...request, gasPrice: toQuantity(fee / gas) }, onSigned, user.store]
+    : [request];
   const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", ...params).catch((error: unknown): never => {
     if (!mayHaveGone(error)) journal.forget(asked.id);
     throw error;

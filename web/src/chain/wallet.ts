@@ -10,7 +10,8 @@ export interface Wallet {
   request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
   /**
    * True if the wallet has no confirmation window of its own. Such a wallet must be given the gas price that the user
-   * reviewed. It also accepts an `OnSigned` function as the second parameter of `eth_sendTransaction`.
+   * reviewed. It also accepts an `OnSigned` function as the second parameter of `eth_sendTransaction`. The last
+   * parameter of that method and of `eth_sendRawTransaction` is a `TextStore`, in which it keeps a rejected nonce.
    */
   readonly hasNoWindow?: true;
   on?(event: string, listener: () => void): void;

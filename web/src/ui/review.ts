@@ -8,6 +8,8 @@ export interface Review {
   /** Describes what the call does, apart from any payment. */
   readonly effect?: string | undefined;
   readonly leaves?: string | undefined;
+  /** Funds that are first moved between the user's own balances. They are not paid in addition to `leaves`. */
+  readonly moves?: string | undefined;
   readonly arrives?: string | undefined;
   /** The name that the user entered for the recipient. */
   readonly name?: string;

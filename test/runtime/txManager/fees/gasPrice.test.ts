@@ -7,7 +7,7 @@ import {
   priceCap,
   raisedFees,
 } from "../../../../runtime/txManager/fees/gasPrice";
-import { classifyRejection, minPriceOf } from "../../../../runtime/txManager/broadcastError";
+import { classifyRejection, minPriceOf } from "../../../../protocol/broadcastError";
 
 const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };

@@ -9,7 +9,8 @@ import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
 import { amountText, amountTextUp, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
-import { deposit, depositFee } from "../../chain/layer2";
+import { depositFee } from "../../chain/layer2";
+import { deposit } from "./deposit";
 import { t } from "../../ui/language";
 
 /** Amount of gas that the Max button reserves, to pay for this deposit and a few later transactions. */

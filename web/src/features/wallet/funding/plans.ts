@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { getNativeBalance } from "../../../chain/chain";
-import { accountsOf, balancesIn, deposit, depositFee, partsOf, totalOf, type Balance } from "../../../chain/layer2";
+import { accountsOf, balancesIn, depositFee, partsOf, totalOf, type Balance } from "../../../chain/layer2";
 import type { Position } from "../../../chain/position";
 import type { Shortfall } from "../../../chain/shortfall";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
@@ -8,11 +8,13 @@ import { balanceOf } from "../../../chain/spend";
 import { withinGas, type ConnectedAccount } from "../../../chain/transact";
 import { appsOn } from "../../../chain/webApps";
 import { t } from "../../../ui/language";
-import { NO_REVIEW, type Review } from "../../../ui/review";
+import type { Review } from "../../../ui/review";
 import { amountText, amountTextUp, durationText, exactText, roundUp } from "../../../ui/text";
-import { UserFacingError } from "../../../ui/userFacingError";
+import { UserFacingError, mayHaveGone } from "../../../ui/userFacingError";
+import { deposit } from "../deposit";
 import { cashOut, exitTerms, maxInstantWithdrawal, netOf } from "../exits";
 import { pendingDeposits, pendingWithdrawals } from "../inTransit";
+import { cancellable } from "./cancellable";
 
 /** Gas that a withdrawal pays for in addition to the shortfall, so that the next few transactions need no other one. */
 const RESERVED_GAS = 2_000_000n;
@@ -31,9 +33,9 @@ export interface Progress {
 export interface Plan {
   /** What the user pays and receives, and when. The title is the label of the button that confirms the plan. */
   readonly terms: Review;
-  /** True if the funds arrive only after the challenge period. `run` then rejects with `PENDING`. */
+  /** True if the funds arrive only after the challenge period. `run` then rejects with `NOT_FUNDED`. */
   readonly isSlow?: true;
-  /** Carries the plan out without another review, and resolves once the funds have arrived. */
+  /** Carries the plan out and resolves once the funds have arrived. It has the errors of `Funder`. */
   run(progress: Progress): Promise<void>;
 }
 
@@ -72,16 +74,33 @@ export async function plansFor(user: ConnectedAccount, shortfall: Shortfall): Pr
       ? [depositPlan(context, shortfall)]
       : [purchasePlan(context, shortfall), withdrawalPlan(context, shortfall)],
   );
-  return { plans: found.flatMap((plan) => plan ?? []), pending: context.pending };
+  const plans = found.flatMap((plan): Plan[] =>
+    plan === undefined ? [] : [{ ...plan, run: (progress) => plan.run(progress).catch(asFundingError) }],
+  );
+  return { plans, pending: context.pending };
+}
+
+/** Returns the error for an action that was not sent because its funds have not arrived. `status` says where they are. */
+const notFunded = (status: string, cause?: unknown): UserFacingError =>
+  new UserFacingError(
+    "NOT_FUNDED",
+    t("{status} Your action itself was not sent, so repeat it once you have the funds.", { status }),
+    { cause },
+  );
+
+/** Rethrows the error of a plan's step, so that a pending step is not mistaken for the action that needs the funds. */
+function asFundingError(error: unknown): never {
+  if (!mayHaveGone(error)) throw error;
+  throw notFunded(t("Your funds may still be on their way. Follow them on the Wallet page."), error);
 }
 
 const sumIn = (positions: readonly Position[], { symbol }: Token): bigint =>
   positions.reduce((sum, { holds }) => sum + (holds?.symbol === symbol ? holds.amount : 0n), 0n);
 
-/** Polls a balance until it reaches `amount`. Failed reads are repeated, because they say nothing about the funds. */
-async function arrival(read: () => Promise<bigint>, amount: bigint, { signal, report }: Progress): Promise<void> {
+/** Polls until `isDone` is true. Failed reads are repeated, because they say nothing about the funds. */
+async function until(isDone: () => Promise<boolean>, { signal, report }: Progress): Promise<void> {
   report(t("Your funds are on their way. This usually takes less than a minute."));
-  for (let polls = 0; (await read().catch(() => 0n)) < amount; polls++) {
+  for (let polls = 0; !(await isDone().catch(() => false)); polls++) {
     if (polls === POLL.untilLate)
       report(t("This is taking longer than usual. You can close this and follow it on the Wallet page."));
     await new Promise((resolve) => setTimeout(resolve, polls < POLL.untilLate ? POLL.ms : POLL.lateMs));
@@ -89,6 +108,10 @@ async function arrival(read: () => Promise<bigint>, amount: bigint, { signal, re
   }
   signal.throwIfAborted();
 }
+
+/** Waits until the account holds `amount` of a token on its chain. */
+const arrival = ({ address }: ConnectedAccount, token: Token, amount: bigint, progress: Progress): Promise<void> =>
+  until(async () => (await balanceOf(token, address)) >= amount, progress);
 
 /** Returns a plan that only waits, so that funds that are about to arrive are not moved a second time. */
 const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
@@ -100,9 +123,19 @@ const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
 async function depositPlan(context: Context, { token, amount, held }: Target): Promise<Plan | undefined> {
   const { user, verb, gasPrice, pending } = context;
   const { site, address } = user;
-  const read = async () => balancesIn(await accountsOf(site, address), token.asset)[0]?.amount ?? 0n;
+  const isCredited = async () => (await pendingDeposits(user)).length === 0;
+  const wait: Plan["run"] = async (progress) => {
+    let isEnough = false;
+    await until(async () => {
+      // The balance is read second, so that it includes every deposit that is no longer pending.
+      const isFinal = await isCredited();
+      isEnough = (balancesIn(await accountsOf(site, address), token.asset)[0]?.amount ?? 0n) >= amount;
+      return isEnough || isFinal;
+    }, progress);
+    if (!isEnough) throw notFunded(t("Your deposit has arrived, but no single game balance is large enough yet."));
+  };
   const lacks = amount - held - sumIn(pending, token);
-  if (lacks <= 0n) return waitingPlan(context, (progress) => arrival(read, amount, progress));
+  if (lacks <= 0n) return waitingPlan(context, wait);
   const [onChain, fee] = await Promise.all([balanceOf(token, address), depositFee(site)]);
   const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
   const available = token.address === ZeroAddress ? onChain - fee - wei : onChain;
@@ -120,8 +153,10 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
       gas: { wei, nativeToken },
     },
     async run(progress) {
-      await deposit(withinGas(user, wei), token, moved, fee);
-      await arrival(read, amount, progress);
+      // An earlier deposit may be about to open the account. Until it has, another deposit would open a second one.
+      if (!(await isCredited())) await until(isCredited, progress);
+      await deposit(withinGas(cancellable(user, progress.signal), wei), token, moved, fee);
+      await wait(progress);
     },
   };
 }
@@ -165,9 +200,23 @@ function withdrawalOf(user: ConnectedAccount, token: Token, balances: readonly B
       leaves: t("{amount} from your game balance", { amount: exactText(gross, token) }),
       arrives: t("{amount} on {name}", { amount: terms.arrives, name: site.home.name }),
     },
-    send: () => cashOut({ ...user, review: NO_REVIEW }, token, gross, address),
+    /** Sends the withdrawal, after another review if its fee has changed or it is slower. Returns true if it is fast. */
+    async send(signal: AbortSignal): Promise<boolean> {
+      const sender = cancellable(user, signal);
+      let isSlower = false;
+      const review = async (actual: Review): Promise<void> => {
+        isSlower = isFast && actual.when !== terms.when;
+        if (!isSlower && actual.arrives === terms.arrives) return;
+        await sender.review({ ...actual, warning: t("The fee or the time of this withdrawal has changed.") });
+      };
+      await cashOut({ ...sender, review }, token, gross, address);
+      return isFast && !isSlower;
+    },
   };
 }
+
+const slowWithdrawal = (amount: string): UserFacingError =>
+  notFunded(t("{amount} is on its way. Follow it on the Wallet page.", { amount }));
 
 /** Returns a plan that withdraws the missing amount from the game balance to the account on the home chain. */
 async function withdrawalPlan(context: Context, { token: wanted, amount, held }: Target): Promise<Plan | undefined> {
@@ -177,7 +226,7 @@ async function withdrawalPlan(context: Context, { token: wanted, amount, held }:
   if (token?.asset === undefined) return undefined;
   const isNative = token.asset === 0;
   const [accounts, max] = await Promise.all([accountsOf(site, address), isNative ? maxInstantWithdrawal(site) : 0n]);
-  const wait: Plan["run"] = (progress) => arrival(() => balanceOf(token, address), amount, progress);
+  const wait: Plan["run"] = (progress) => arrival(user, token, amount, progress);
   const soon = pending.filter(({ isMoving, holds }) => isMoving && holds !== undefined && holds.amount <= max);
   if (held + sumIn(soon, token) >= amount) return waitingPlan(context, wait);
 
@@ -188,7 +237,11 @@ async function withdrawalPlan(context: Context, { token: wanted, amount, held }:
   const fast = withdrawing(soon);
   if (fast?.isFast) {
     const title = t("Move {amount} and {verb}", { amount: fast.what, verb });
-    return { terms: { ...fast.terms, title }, run: (progress) => fast.send().then(() => wait(progress)) };
+    const run: Plan["run"] = async (progress) => {
+      if (!(await fast.send(progress.signal))) throw slowWithdrawal(fast.what);
+      await wait(progress);
+    };
+    return { terms: { ...fast.terms, title }, run };
   }
   const slow = withdrawing(pending);
   if (slow === undefined) return undefined;
@@ -205,9 +258,9 @@ async function withdrawalPlan(context: Context, { token: wanted, amount, held }:
   return {
     terms: { ...slow.terms, warning, title: t("Move {amount} and wait {duration}", names) },
     isSlow: true,
-    async run() {
-      await slow.send();
-      throw new UserFacingError("PENDING", t("{amount} is on its way. Follow it on the Wallet page.", names));
+    async run({ signal }) {
+      await slow.send(signal);
+      throw slowWithdrawal(slow.what);
     },
   };
 }
@@ -243,7 +296,8 @@ async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Pla
     terms: {
       title: t("Get {symbol} and {verb}", { symbol: token.symbol, verb }),
       effect,
-      leaves: move?.terms.leaves ?? exactText(purchase.costWei, nativeToken),
+      leaves: exactText(purchase.costWei, nativeToken),
+      moves: move?.terms.leaves,
       when: move?.terms.when ?? t("Immediately, on {name}.", { name: site.home.name }),
       fee: move?.terms.fee,
       gas: { wei, nativeToken },
@@ -252,8 +306,8 @@ async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Pla
     async run(progress) {
       await move?.run(progress);
       progress.report(t("Buying {symbol}…", { symbol: token.symbol }));
-      await purchase.buy(withinGas(user, wei));
-      await arrival(() => balanceOf(token, address), amount, progress);
+      await purchase.buy(withinGas(cancellable(user, progress.signal), wei));
+      await arrival(user, token, amount, progress);
     },
   };
 }

@@ -25,7 +25,8 @@ const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]
 const INVALID = /too many blobs|blob limit exceeded|exceeds block gas limit|not authorized to send/i;
 
 /**
- * The error messages of transaction pools. The transaction manager, the tasks and the deployment all use this list. It
+ * The error messages of transaction pools. The transaction manager, the tasks, the deployment and the web app use this
+ * list. It
  * covers geth, BSC, Erigon, Nethermind, Besu, anvil and Hardhat. The first match counts.
  */
 const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
