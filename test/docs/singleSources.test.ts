@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { projectFiles } from "./markdown";
 
 /** The code that runs on live networks, except the SDK, which is below the runtime and cannot import it. */
-const PRODUCT = /^(runtime|relayer|services|deploy|tasks|web\/src)\/.*\.tsx?$/;
+const PRODUCT = /^(protocol|runtime|relayer|services|deploy|tasks|web\/src)\/.*\.tsx?$/;
 
 async function filesWith(pattern: RegExp): Promise<readonly string[]> {
   const files = (await projectFiles()).filter((path) => PRODUCT.test(path));
