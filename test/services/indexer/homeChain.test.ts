@@ -12,7 +12,7 @@ import type { GameBoard } from "../../../sdk/games/gameBoard";
 import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import type { OperatorMock } from "../../../typechain-types";
-import { playedGame } from "../../../web/src/features/explorer/gameFrames";
+import { playedGame } from "../../../web/src/features/play/replay/gameFrames";
 import { idOf, params } from "../../support/contracts/assets";
 import { deploy, signDigest } from "../../support/contracts/crosschain";
 import { REMOTE_CHAIN, attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
@@ -327,8 +327,12 @@ describe("The index of a whole home chain", () => {
       await table.choose(1, "doubt");
       await table.miss();
       const frames = await table.frames();
-      expect(liarsDice.read(frames.at(11)!.state).showdown).to.deep.include({ quantity: 2, face: 4, hands: dice });
-      expect(liarsDice.read(frames.at(-1)!.state)).to.deep.equal(await table.view());
+      expect(liarsDice.read(getBytes(frames.at(11)!.state)).showdown).to.deep.include({
+        quantity: 2,
+        face: 4,
+        hands: dice,
+      });
+      expect(liarsDice.read(getBytes(frames.at(-1)!.state))).to.deep.equal(await table.view());
     });
   });
 

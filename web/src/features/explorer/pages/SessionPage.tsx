@@ -7,7 +7,7 @@ import { ReplayControls, positionsAt } from "../../play/replay/ReplayControls";
 import { readGame, localize } from "../../../chain/games";
 import { server } from "../../../chain/networkState";
 import { Events } from "../Events";
-import { playedGame, type PlayedGame } from "../gameFrames";
+import { playedGame, type PlayedGame } from "../../play/replay/gameFrames";
 import { Address, Details, Link, Read, type WithId } from "../parts";
 import { Title } from "../../../ui/parts";
 import { t } from "../../../ui/language";

@@ -21,7 +21,7 @@ export const WithHistory = ({ record, children }: WithHistoryProps<GameRecord>) 
 
 /** Recomputes a session's states from its posted moves. Returns the reason as text if that is impossible. */
 async function readHistory(sessionId: string): Promise<readonly PastState[] | string> {
-  const { playedGame } = await import("../../explorer/gameFrames");
+  const { playedGame } = await import("./gameFrames");
   try {
     return (await playedGame(server, sessionId)).frames;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { playedGame } from "../../../web/src/features/explorer/gameFrames";
+import { playedGame } from "../../../web/src/features/play/replay/gameFrames";
 
 describe("A replay", () => {
   it("is refused for a game of layer 2 whose first transactions the index has deleted", async () => {

@@ -1,11 +1,11 @@
-import type { KnownEventName } from "../../../../protocol/abi/all";
-import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
-import { bytesToHex, hexToBytes } from "../../../../protocol/hex";
-import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
-import { sharesOf, type PastState } from "../../../../sdk/board/localTable";
-import { RuleBook } from "../../../../sdk/rules/ruleBook";
-import { ask, type Server } from "../../../../sdk/site/server";
-import { t } from "../../ui/language";
+import type { KnownEventName } from "../../../../../protocol/abi/all";
+import { type NamedEvent, nameFilter } from "../../../../../protocol/api/indexedEvents";
+import { bytesToHex, hexToBytes } from "../../../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../../../protocol/api/indexerApi";
+import { sharesOf, type PastState } from "../../../../../sdk/board/localTable";
+import { RuleBook } from "../../../../../sdk/rules/ruleBook";
+import { ask, type Server } from "../../../../../sdk/site/server";
+import { t } from "../../../ui/language";
 
 /** Maximum number of events in a game session that can be replayed. */
 const MAX_EVENTS = 2_000;
