@@ -8,7 +8,7 @@ import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { Pending } from "../../../ui/parts";
 
 const overview = async () => (await import("./GameOverview")).GameOverview;
-const practice = async () => (await import("../board/Practice")).Practice;
+const practice = async () => (await import("../practice/Practice")).Practice;
 
 /**
  * Page for a single game. With the `bot` parameter, it shows a full-screen game against a bot instead of the overview.

@@ -12,7 +12,7 @@ import { t } from "../../../ui/language";
 import { placeOf } from "../table/place";
 import { ResultCard } from "../table/ResultCard";
 import { Stage } from "../table/Stage";
-import { BoardFrame } from "./BoardFrame";
+import { BoardFrame } from "../board/BoardFrame";
 import { NextStep } from "./NextStep";
 
 /** How long a bot waits before a choice, so that the player can follow the game. */
