@@ -176,7 +176,7 @@ const LaterSafes = ({ values }: { readonly values: readonly number[] }) => (
   </p>
 );
 
-mount(heist, simpleHeist, Board, ({ players, late }) => ({
-  scores: players.map(({ score }) => score),
-  animationMs: late.length === 0 ? REVEAL_MS.end + 300 : 0,
-}));
+// The score does not decide a game that ends by a resignation or a timeout.
+mount(heist, simpleHeist, Board, ({ players, late }) =>
+  late.length === 0 ? { scores: players.map(({ score }) => score), animationMs: REVEAL_MS.end + 300 } : {},
+);
