@@ -387,7 +387,8 @@ describe("StakeGovernor", () => {
       const [checkpoint, threshold] = [await nextEpochStart(), await f.governor.proposalThreshold()];
       await at(checkpoint - 1n);
       await f.pledges.connect(f.zoe.signer).pledge(0, threshold, 0);
-      await expect(proposing(f.zoe)).not.to.be.rejected;
+      const { id } = await proposing(f.zoe);
+      expect(await f.governor.liveProposalOf(f.zoe.address)).to.equal(id);
     });
 
     it("cannot propose with COS that counts for its validator, or that it is withdrawing [GOV-7]", async () => {
