@@ -20,10 +20,10 @@ export interface Invitation {
   readonly settings: TableSettings;
   /** The addresses of the players who have accepted. */
   readonly guests: readonly string[];
-  /** All players, once every seat is accepted. The site draws the first of them, who opens the table. */
+  /** All players, once every seat is accepted. Their order says nothing about their seats. */
   readonly players?: readonly string[] | undefined;
   readonly state: "open" | "cancelled" | "started";
-  /** The name of the table, as reported by a player, once the game has started. */
+  /** The name of the table, once the game has started. */
   readonly table?: string | undefined;
   /** The time at which it expires, in Unix seconds. */
   readonly expires: number;
@@ -34,7 +34,7 @@ export interface Invitation {
  * - `create` makes an invitation. `nonce` is a random secret, and `language` is that of the link's preview.
  * - `join` accepts an invitation, or reports that one of its players has come back and is waiting.
  * - `leave` gives up a guest's seat. For the host, it cancels the invitation.
- * - `start` reports that the game has started, which uses up the invitation.
+ * - `start` reports that the game has started, which uses up the invitation. Its players must be playing at `table`.
  */
 export type InvitationAction =
   | { readonly type: "create"; readonly settings: TableSettings; readonly nonce: string; readonly language: string }
@@ -56,6 +56,9 @@ export function actionTicket(network: string, action: InvitationAction, settings
   return { challenge: ["invitation", network, type, ...subject].join(" "), ticket: { ...settingsOf(settings), stake } };
 }
 
-/** Returns the ticket with which an invitation's players meet in the lobby, or `undefined` while it has free seats. */
+/**
+ * Returns the ticket with which an invitation's players meet in the lobby, or `undefined` while it has free seats. The
+ * lobby draws who moves first, so that nobody can know it while deciding whether to keep the invitation.
+ */
 export const ticketOf = ({ id, settings, players }: Invitation): MatchmakingTicket | undefined =>
-  players && { ...settings, room: id, players };
+  players && { ...settings, room: id, players, drawsOpener: true };

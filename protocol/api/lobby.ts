@@ -42,6 +42,8 @@ export interface MatchmakingTicket extends TableSettings {
   readonly room?: string | undefined;
   /** Restricts the match to these owner addresses, in lower case. The first one opens the table. */
   readonly players?: readonly string[] | undefined;
+  /** Makes the lobby draw the opener among `players` once all of them are present, instead of taking the first. */
+  readonly drawsOpener?: boolean | undefined;
 }
 
 export type ToLobby =
@@ -106,9 +108,13 @@ export const rematchOf = (settings: TableSettings, table: string, owners: readon
   ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
 });
 
+/** Returns a ticket in a canonical form. The lobby only matches tickets for which it is the same. */
+export const poolOf = (ticket: MatchmakingTicket): string =>
+  JSON.stringify([settingsOf(ticket), ticket.room, ticket.players, ticket.drawsOpener === true]);
+
 /**
  * Returns the text that a player signs to submit a matchmaking ticket.
  * @param challenge The challenge that the lobby sent on this WebSocket.
  */
 export const ticketMessage = (challenge: string, ticket: MatchmakingTicket): string =>
-  `COS GameNet lobby ${challenge} ${JSON.stringify([settingsOf(ticket), ticket.room, ticket.players])}`;
+  `COS GameNet lobby ${challenge} ${poolOf(ticket)}`;

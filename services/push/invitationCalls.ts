@@ -3,11 +3,15 @@ import { playersOf, type InvitationTables } from "../web/invitations/invitationS
 import type { Notification } from "./pushSender";
 
 /**
- * Returns the notifications that invitations have caused since a time. When a player accepts an invitation or comes back
- * to it, its other players are called.
+ * Returns the notifications that invitations have caused since a time. When a player takes an invitation's last seat or
+ * comes back to it, its other players are called.
  * @param since In Unix milliseconds, like `now`.
  */
-export async function invitationCalls(db: Kysely<InvitationTables>, since: number, now: number): Promise<Notification[]> {
+export async function invitationCalls(
+  db: Kysely<InvitationTables>,
+  since: number,
+  now: number,
+): Promise<Notification[]> {
   const rows = await db
     .selectFrom("invitations")
     .select(["id", "host", "guests", "caller", "called_at", "expires_at"])
@@ -20,7 +24,12 @@ export async function invitationCalls(db: Kysely<InvitationTables>, since: numbe
       .filter((owner) => owner !== caller)
       .map((owner): Notification => {
         const seconds = Math.max(0, Math.floor((Number(expiresAt) - now) / 1_000));
-        return { occasion: `invitation ${id} ${calledAt} ${owner}`, owner, message: { kind: "invitation", id }, seconds };
+        return {
+          occasion: `invitation ${id} ${calledAt} ${owner}`,
+          owner,
+          message: { kind: "invitation", id },
+          seconds,
+        };
       }),
   );
 }

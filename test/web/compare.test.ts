@@ -9,7 +9,8 @@ import { buildWeb } from "../../services/web/webServer";
 import { differencesOf } from "../../web/compare";
 import { temporaryFolder } from "../support/temporaryFolder";
 
-const BUILD = { "paths.json": '["/", "/table/:id"]', "index.html": "page", "assets/a.js": "a", "assets/b.js": "b" };
+const PAGE = '<title>COS</title><script type="module" src="/assets/a.js"></script>';
+const BUILD = { "paths.json": '["/", "/table/:id"]', "index.html": PAGE, "assets/a.js": "a", "assets/b.js": "b" };
 
 function pagesOf(files: Readonly<Record<string, string | Uint8Array | undefined>>): string {
   const folder = temporaryFolder("pages-");
@@ -40,9 +41,14 @@ describe("The comparison of a site with a build", () => {
 
   it("ignores a link preview, but nothing that only looks like one", async () => {
     const tag = '<meta property="og:title" content="Heist" />';
-    expect(await compare({ "index.html": `pa${tag}ge` })).to.deep.equal([]);
-    const refresh = tag.replace(" />", ' http-equiv="refresh" />');
-    expect(await compare({ "index.html": `pa${refresh}ge` })).to.have.lengthOf(2);
+    const after = (place: string, text: string): string => PAGE.replace(place, place + text);
+    expect(await compare({ "index.html": after("</title>", `\n  ${tag}${tag}`) })).to.deep.equal([]);
+    const tampered = [
+      ...['src="', "<script", 'a.js">', "<title>", "</script>"].map((place) => after(place, tag)),
+      after("</title>", tag.replace(" />", ' http-equiv="refresh" />')),
+      after("</title>", tag.replace(" ", "\v")),
+    ];
+    for (const page of tampered) expect(await compare({ "index.html": page }), page).to.have.lengthOf(2);
   });
 
   it("finds another page, a missing file, and a file that differs only when it is compressed", async () => {

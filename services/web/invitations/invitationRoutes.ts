@@ -5,6 +5,7 @@ import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { INVITATIONS_PATH, INVITATION_ID, MAX_INVITATIONS, actionTicket } from "../../../protocol/api/invitations";
 import { settingsOf, type TableSettings } from "../../../protocol/api/lobby";
 import { maxWager, type ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { tableName } from "../../../protocol/layer2/tableName";
 import { clientOf, type Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -14,7 +15,7 @@ import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { tablesOffered } from "../../../sdk/site/tableSettings";
-import { check, signedBy, ticket } from "../lobby/lobbySocket";
+import { check, sequencerFor, signedBy, ticket } from "../lobby/lobbySocket";
 import { askSelf } from "../askSelf";
 import type { WebConfig } from "../webConfig";
 import { InvitationStore, invitationOf, playersOf, type InvitationTables } from "./invitationStore";
@@ -38,7 +39,7 @@ const body = z.strictObject({
   action: z.discriminatedUnion("type", [
     z.strictObject({
       type: z.literal("create"),
-      settings: ticket.omit({ room: true, players: true }),
+      settings: ticket.omit({ room: true, players: true, drawsOpener: true }),
       nonce: z.string().regex(/^[\w-]{16,64}$/, "expected 16 to 64 random letters and digits"),
       language: z.string().regex(/^[\w-]{2,16}$/, "expected a language tag such as en"),
     }),
@@ -57,7 +58,11 @@ interface InvitationDeps {
 }
 
 /** Serves invitations at `INVITATIONS_PATH`, and returns their store. Does nothing if no database is configured. */
-export function addInvitations(app: FastifyInstance, config: Config, deps: InvitationDeps): InvitationStore | undefined {
+export function addInvitations(
+  app: FastifyInstance,
+  config: Config,
+  deps: InvitationDeps,
+): InvitationStore | undefined {
   if (config.store === undefined) return undefined;
   const { clock, log, notify } = deps;
   const engine = openEngine<InvitationTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
@@ -79,12 +84,15 @@ export function addInvitations(app: FastifyInstance, config: Config, deps: Invit
     const { settings } = action.type === "create" ? action : invitationOf(await store.get(action.id));
     const { challenge, ticket } = actionTicket(network.id, action, settings);
     const message = { type: "ticket", ticket, ...signed } as const;
-    const player = await check(config, client, challenge, message, clock.now() / 1_000).catch(() => {
-      throw new HttpError(503, "SEQUENCER_UNAVAILABLE", "The sequencer is unavailable. Try again later.");
-    });
+    const player = await check(config, client, challenge, message, clock.now() / 1_000).catch(unavailable);
     if (typeof player === "string")
-      throw new HttpError(409, player, "Sign with a session key of the account that may play this game for this wager.");
-    if (action.type !== "create") return invitationOf(await store.apply(action, player.owner));
+      throw new HttpError(
+        409,
+        player,
+        "Sign with a session key of the account that may play this game for this wager.",
+      );
+    const seated = action.type === "start" ? await playersAt(config, client, action.table, settings) : [];
+    if (action.type !== "create") return invitationOf(await store.apply(action, player.owner, seated));
     await requireOffered(app, client, network, settings);
     const row = { id: idOf(player.owner, challenge, settings), host: player.owner, language: action.language };
     return invitationOf(await store.create({ ...row, address: subscriberOf(client.address) }, settings));
@@ -93,10 +101,24 @@ export function addInvitations(app: FastifyInstance, config: Config, deps: Invit
   return store;
 }
 
+function unavailable(): never {
+  throw new HttpError(503, "SEQUENCER_UNAVAILABLE", "The sequencer is unavailable. Try again later.");
+}
+
+/** Returns the owners at a table, or none unless it has started with the game and the wager of `settings`. */
+async function playersAt(config: Config, client: Client, table: string, { gameId, stake }: TableSettings) {
+  const session = await sequencerFor(config, client).session(Number.parseInt(table)).catch(unavailable);
+  if (session === undefined || tableName(session) !== table || session.phase === "waiting") return [];
+  const isSame = session.game.gameId === BigInt(gameId) && session.stake === BigInt(stake);
+  return isSame ? session.players.map(({ owner }) => owner) : [];
+}
+
 /** Derives an invitation's ID from its request, so that repeating the request creates no second invitation. */
 function idOf(host: string, challenge: string, settings: TableSettings): string {
   const digest = createHash("sha256").update(JSON.stringify([host, challenge, settingsOf(settings)]));
-  return BigInt(`0x${digest.digest("hex")}`).toString(36).slice(-12);
+  return BigInt(`0x${digest.digest("hex")}`)
+    .toString(36)
+    .slice(-12);
 }
 
 /** Throws NOT_OFFERED unless the site offers a table with these settings. */

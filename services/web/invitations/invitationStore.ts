@@ -1,5 +1,4 @@
-import { randomInt } from "node:crypto";
-import type { Kysely } from "kysely";
+import { sql, type Kysely } from "kysely";
 import {
   INVITATION_SECONDS,
   MAX_INVITATIONS,
@@ -12,9 +11,11 @@ import type { Clock } from "../../../runtime/ports";
 import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
-/** The maximum number of stored invitations, in total and from one IP address. */
-const CAPACITY = { total: 200_000, perAddress: 1_000 } as const;
-/** The time for which a player's repeated `join` does not call the other players again. */
+/** The maximum number of stored invitations in any state: in total, from one IP address and from one host. */
+const CAPACITY = { total: 200_000, address: 1_000, host: 3 * MAX_INVITATIONS } as const;
+/** The share of the total that a full database keeps. Choosing these invitations reads all rows, so it must be rare. */
+const KEPT_WHEN_FULL = 0.95;
+/** The minimum time between two calls by an invitation's host, and between two calls by any of its guests. */
 const CALL_GAP_MS = 300_000;
 /** The number of attempts to change an invitation that other requests are changing too. */
 const ATTEMPTS = 8;
@@ -28,8 +29,6 @@ export interface InvitationRow {
   language: string;
   /** The addresses of the players who have accepted, separated by spaces. */
   guests: string;
-  /** The position of the player who opens the table. It stays secret until all seats are accepted. */
-  opener: bigint;
   state: Invitation["state"];
   table_name: string;
   /** The IP address, or IPv6 prefix, whose limit the invitation counts against. */
@@ -37,9 +36,12 @@ export interface InvitationRow {
   expires_at: bigint;
   changed_at: bigint;
   version: bigint;
-  /** The player who last accepted or came back, and when. The others are to be notified. It is 0 until then. */
+  /** The player who last took the last seat or came back, and when. The others are to be notified. */
   caller: string;
   called_at: bigint;
+  /** The times of the last call by the host and by any guest. Like `called_at`, they are 0 before the first one. */
+  host_called_at: bigint;
+  guest_called_at: bigint;
 }
 
 export interface InvitationTables {
@@ -54,9 +56,10 @@ export const INVITATIONS_SCHEMA: StoreSchema = {
       name: "1.0",
       statements: [
         `create table if not exists invitations (id text primary key, host text not null, settings text not null,
-          language text not null, guests text not null, opener bigint not null, state text not null,
+          language text not null, guests text not null, state text not null,
           table_name text not null, address text not null, expires_at bigint not null, changed_at bigint not null,
-          version bigint not null, caller text not null, called_at bigint not null)`,
+          version bigint not null, caller text not null, called_at bigint not null,
+          host_called_at bigint not null, guest_called_at bigint not null)`,
         ...["host", "address", "expires_at", "changed_at"].map(
           (column) => `create index if not exists invitations_${column} on invitations (${column})`,
         ),
@@ -71,10 +74,10 @@ export const playersOf = (row: Pick<InvitationRow, "host" | "guests">): string[]
 /** Returns the part of a stored invitation that anyone with its link may see. */
 export function invitationOf(row: InvitationRow): Invitation {
   const settings: TableSettings = JSON.parse(row.settings);
-  const [all, opener] = [playersOf(row), Number(row.opener)];
+  const all = playersOf(row);
   return {
     ...{ id: row.id, host: row.host, settings, guests: guestsOf(row), state: row.state },
-    players: all.length < settings.seats ? undefined : [...all.slice(opener), ...all.slice(0, opener)],
+    players: all.length < settings.seats ? undefined : all,
     table: row.table_name || undefined,
     expires: Math.floor(Number(row.expires_at) / 1_000),
   };
@@ -108,40 +111,49 @@ export class InvitationStore {
   }
 
   /**
-   * Adds an invitation unless it exists, and cancels the host's oldest one if the host has too many.
-   * @throws TOO_MANY_INVITATIONS if the IP address or the site has reached its limit.
+   * Adds an invitation unless it exists, and cancels the host's oldest open one if the host has too many. At a limit of
+   * the database, it evicts other invitations instead of failing, so that nobody can block new ones by filling it.
    */
   async create(given: Pick<InvitationRow, "id" | "host" | "language" | "address">, settings: TableSettings) {
     const [db, now] = [await this.db(), this.now()];
-    const live = db.selectFrom("invitations").where("expires_at", ">", now);
-    const counted = live.select((each) => each.fn.countAll<bigint>().as("count"));
-    const { count } = await counted.where("address", "=", given.address).executeTakeFirstOrThrow();
-    if (count >= this.capacity.perAddress || this.total >= this.capacity.total)
-      throw new HttpError(429, "TOO_MANY_INVITATIONS", "Too many invitations were sent today. Try again later.");
     const row: InvitationRow = {
-      ...{ ...given, settings: JSON.stringify(settingsOf(settings)), opener: BigInt(randomInt(settings.seats)) },
-      ...{ guests: "", state: "open", table_name: "", caller: "", called_at: 0n, version: 0n, changed_at: now },
+      ...{ ...given, settings: JSON.stringify(settingsOf(settings)), guests: "", state: "open", table_name: "" },
+      ...{ caller: "", called_at: 0n, host_called_at: 0n, guest_called_at: 0n, version: 0n, changed_at: now },
       expires_at: now + BigInt(1_000 * INVITATION_SECONDS),
     };
-    const adding = db.insertInto("invitations").values(row);
-    await adding.onConflict((conflict) => conflict.doNothing()).execute();
-    this.total++;
+    const adding = db.insertInto("invitations").values(row).returning("id");
+    const added = await adding.onConflict((conflict) => conflict.doNothing()).executeTakeFirst();
+    if (added === undefined) return this.get(given.id);
+    const live = db.selectFrom("invitations").where("expires_at", ">", now);
     const others = live.select("id").where((where) => where.and({ host: given.host, state: "open" }));
     const newest = await others.where("id", "!=", given.id).orderBy("expires_at", "desc").execute();
     for (const { id } of newest.slice(MAX_INVITATIONS - 1)) await this.apply({ type: "leave", id }, given.host);
+    this.total++;
+    for (const column of ["host", "address"] as const) {
+      const evicted = await this.evict({ [column]: given[column] }, this.capacity[column], this.capacity[column]);
+      this.total -= evicted.deleted;
+    }
+    if (this.total > this.capacity.total) await this.sweep();
     return this.get(given.id);
   }
 
   /**
    * Applies a player's action, and returns the invitation after it.
-   * @throws UNKNOWN, INVITATION_CLOSED, INVITATION_FULL, NOT_INVITED or BUSY.
+   * @param seated For `start`, the owners who are playing at the reported table.
+   * @throws UNKNOWN, INVITATION_CLOSED, INVITATION_FULL, NOT_INVITED, NOT_STARTED or BUSY.
    */
-  async apply(action: Exclude<InvitationAction, { type: "create" }>, player: string): Promise<InvitationRow> {
+  async apply(
+    action: Exclude<InvitationAction, { type: "create" }>,
+    player: string,
+    seated: readonly string[] = [],
+  ): Promise<InvitationRow> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const [row, now] = [await this.get(action.id), this.now()];
-      const change = changeOf(row, action, player, now);
+      const change = changeOf(row, action, player, seated, now);
       if (change === undefined) return row;
-      const changed = await (await this.db())
+      const changed = await (
+        await this.db()
+      )
         .updateTable("invitations")
         .set({ ...change, changed_at: now, version: row.version + 1n })
         .where((where) => where.and({ id: row.id, version: row.version }))
@@ -160,12 +172,37 @@ export class InvitationStore {
     return all.where("changed_at", ">", this.now() - BigInt(ms)).execute();
   }
 
-  /** Deletes the expired invitations. */
+  /** Deletes the expired invitations, and makes room if the database is full. */
   async sweep(): Promise<void> {
+    // Requests that arrive in the meantime must not start further sweeps.
+    this.total = 0;
+    await (await this.db()).deleteFrom("invitations").where("expires_at", "<=", this.now()).execute();
+    const { total } = this.capacity;
+    const { count, deleted } = await this.evict({}, total, Math.ceil(KEPT_WHEN_FULL * total));
+    this.total += count - deleted;
+  }
+
+  /**
+   * Reduces the invitations in `scope` to `kept` if there are more than `max`. Closed ones are deleted first. Open ones
+   * are taken from the IP addresses that have the most, and there from the hosts that have the most, oldest first.
+   * @returns The number of invitations in `scope` before, and the number that were deleted.
+   */
+  private async evict(scope: Partial<Pick<InvitationRow, "host" | "address">>, max: number, kept: number) {
     const db = await this.db();
-    await db.deleteFrom("invitations").where("expires_at", "<=", this.now()).execute();
-    const counted = db.selectFrom("invitations").select((each) => each.fn.countAll<bigint>().as("count"));
-    this.total = Number((await counted.executeTakeFirstOrThrow()).count);
+    const rows = db.selectFrom("invitations").where((where) => where.and(scope));
+    const counted = rows.select((each) => each.fn.countAll<bigint>().as("count"));
+    const count = Number((await counted.executeTakeFirstOrThrow()).count);
+    if (count <= max) return { count, deleted: 0 };
+    const closed = sql`state <> 'open' or expires_at <= ${this.now()}`.as("closed");
+    const { rows: deleted } = await sql`
+      with scoped as ${rows.select(["id", "host", "address", "expires_at", closed])},
+        by_host as (select *, row_number() over (partition by address, host order by closed, expires_at desc) as of_host
+          from scoped),
+        by_address as (select *,
+          row_number() over (partition by address order by closed, of_host, expires_at desc) as of_address from by_host)
+      delete from invitations where id in (select id from by_address order by closed, of_address, expires_at desc
+        limit ${BigInt(count)} offset ${BigInt(kept)}) returning id`.execute(db);
+    return { count, deleted: deleted.length };
   }
 
   /** Migrates the database on first use, so that the web server also starts while the database is down. */
@@ -182,24 +219,40 @@ export class InvitationStore {
   }
 }
 
+/**
+ * Returns the columns by which a player calls the others, or undefined if the last call was too recent. All guests share
+ * one limit, because anyone with the link can join and leave with any number of accounts.
+ */
+function callOf(row: InvitationRow, player: string, now: bigint): Partial<InvitationRow> | undefined {
+  const column = player === row.host ? "host_called_at" : "guest_called_at";
+  if (row[column] !== 0n && now < row[column] + BigInt(CALL_GAP_MS)) return undefined;
+  return { caller: player, called_at: now, [column]: now };
+}
+
 /** Returns the columns that a player's action changes, or undefined if it changes nothing. */
 function changeOf(
   row: InvitationRow,
   action: Exclude<InvitationAction, { type: "create" }>,
   player: string,
+  seated: readonly string[],
   now: bigint,
 ): Partial<InvitationRow> | undefined {
-  const [{ guests, players }, isPlayer] = [invitationOf(row), playersOf(row).includes(player)];
+  const [{ guests, players, settings }, isPlayer] = [invitationOf(row), playersOf(row).includes(player)];
   if (action.type === "join") {
     if (row.state !== "open")
       throw new HttpError(409, "INVITATION_CLOSED", "This invitation was cancelled or has been used.");
-    const call = { caller: player, called_at: now };
-    if (isPlayer) return players && (row.caller !== player || now >= row.called_at + BigInt(CALL_GAP_MS)) ? call : undefined;
+    if (isPlayer) return players && callOf(row, player, now);
     if (players) throw new HttpError(409, "INVITATION_FULL", "Other players have accepted this invitation.");
-    return { guests: [...guests, player].join(" "), ...call };
+    const isLast = playersOf(row).length + 1 === settings.seats;
+    return { guests: [...guests, player].join(" "), ...(isLast && callOf(row, player, now)) };
   }
   if (!isPlayer) throw new HttpError(409, "NOT_INVITED", "Only the players of an invitation can change it.");
   if (row.state !== "open") return undefined;
-  if (action.type === "start") return players && { state: "started", table_name: action.table };
-  return player === row.host ? { state: "cancelled" } : { guests: guests.filter((guest) => guest !== player).join(" ") };
+  if (action.type === "start") {
+    if (players?.every((owner) => seated.includes(owner))) return { state: "started", table_name: action.table };
+    throw new HttpError(409, "NOT_STARTED", "The players of this invitation are not playing its game at that table.");
+  }
+  return player === row.host
+    ? { state: "cancelled" }
+    : { guests: guests.filter((guest) => guest !== player).join(" ") };
 }

@@ -1,5 +1,6 @@
 import {
   SIT_MS,
+  poolOf,
   settingsOf,
   type FromLobby,
   type TableSettings,
@@ -80,7 +81,7 @@ export class Lobby {
     const earlier = this.owners.get(owner);
     if (earlier?.match !== undefined) return this.ports.send(client, { type: "rejected", error: "BUSY" });
     if (earlier !== undefined) this.reject(earlier, "REPLACED");
-    const pool = JSON.stringify([settingsOf(ticket), ticket.room, ticket.players]);
+    const pool = poolOf(ticket);
     const entry = { ...queuedPlayer, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
@@ -154,13 +155,14 @@ export class Lobby {
     const ladder = new RatingLadder(pool);
     for (const first of pool) {
       if (!ladder.has(first)) continue;
-      const { seats, room, players } = first.ticket;
+      const { seats, room, players, drawsOpener } = first.ticket;
       const range =
         (room ?? players) === undefined ? RANGE.first + (RANGE.perSecond * (now - first.since)) / 1_000 : Infinity;
       const others = ladder.takeWithNearest(first, seats - 1, range);
       if (others.length < seats - 1) continue;
       const all = [first, ...others];
-      const opener = all.find(({ owner }) => owner === players?.[0]) ?? (all[this.ports.draw(seats)] as Entry);
+      const named = drawsOpener ? undefined : players?.[0];
+      const opener = all.find(({ owner }) => owner === named) ?? (all[this.ports.draw(seats)] as Entry);
       const guests = all.filter((each) => each !== opener);
       const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: now + SIT_MS };
       for (const entry of all) entry.match = match;

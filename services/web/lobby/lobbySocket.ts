@@ -46,6 +46,7 @@ export const ticket = z.strictObject({
     .array(z.string().regex(/^0x[0-9a-f]{40}$/))
     .max(MAX_PLAYERS)
     .optional(),
+  drawsOpener: z.boolean().optional(),
 });
 /** The fields by which a player signs a ticket. */
 export const signedBy = { account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) };

@@ -1,4 +1,5 @@
 import type { FrameLocator, Page } from "playwright-core";
+import { SLOW, confirm } from "./holder";
 import { pressAsPlayer } from "./person";
 
 /** Returns the board that a page shows. */
@@ -33,11 +34,26 @@ export async function follow(page: Page, link: string): Promise<void> {
   await pressAsPlayer(page, "Join game", (await page.locator(".invitation").getAttribute("data-stake")) !== "0");
 }
 
+/** Waits until a page is at its table, and returns its seat. It confirms an invitation again if the page asks for that. */
+async function seatOf(page: Page): Promise<string | null> {
+  const table = page.locator(".table[data-seat]");
+  const start = page.locator(".invitation").getByRole("button", { name: "Start game", disabled: false });
+  for (const limit = AbortSignal.timeout(2 * SLOW.timeout); ; limit.throwIfAborted()) {
+    await table.or(start).first().waitFor({ state: "attached" });
+    if ((await table.count()) > 0) return table.getAttribute("data-seat");
+    const hasStake = (await page.locator('.invitation[data-stake="0"]').count()) === 0;
+    // The button disappears if the game starts just as the confirmation lapses.
+    const isPressed = await start.click({ timeout: 10_000 }).then(
+      () => true,
+      () => false,
+    );
+    if (isPressed && hasStake) await confirm(page);
+  }
+}
+
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
 export async function bySeats(one: Page, other: Page): Promise<readonly [Page, Page]> {
-  const [seat] = await Promise.all(
-    [one, other].map((page) => page.locator(".table[data-seat]").getAttribute("data-seat")),
-  );
+  const [seat] = await Promise.all([one, other].map(seatOf));
   return seat === "0" ? [one, other] : [other, one];
 }
 

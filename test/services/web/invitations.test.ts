@@ -3,10 +3,17 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { expect } from "chai";
 import { WebSocket } from "ws";
-import { INVITATION_SECONDS, MAX_INVITATIONS, ticketOf, type Invitation, type InvitationAction } from "../../../protocol/api/invitations";
+import {
+  INVITATION_SECONDS,
+  MAX_INVITATIONS,
+  ticketOf,
+  type Invitation,
+  type InvitationAction,
+} from "../../../protocol/api/invitations";
 import { withoutPreview } from "../../../protocol/api/linkPreview";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { openEngine } from "../../../runtime/sql/openEngine";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { changeInvitation } from "../../../sdk/site/invitations";
 import { findTable } from "../../../sdk/site/lobby";
 import type { PlayerAccount } from "../../../sdk/site/playerAccount";
@@ -16,7 +23,7 @@ import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { FREE, NETWORK, PAGE, PICTURE, startPlaySite, type PlaySite } from "../../support/scenes/playScene";
-import { startPostgres } from "../../support/store/postgres";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const WAGER = { ...FREE, stake: "100" };
@@ -31,7 +38,8 @@ type Start = (settings?: Parameters<typeof startPlaySite>[1]) => Promise<PlaySit
 const withSites = (test: (start: Start, scene: Scene) => Promise<void>) => () =>
   withScene(ticTacToeRules, 1_000n, async (scene) => {
     const [store, sites] = [{ sqlite: join(temporaryFolder("invitations-"), "store.sqlite") }, Array<PlaySite>()];
-    const start: Start = (settings) => startPlaySite(scene, { store, ...settings }).then((site) => (sites.push(site), site));
+    const start: Start = (settings) =>
+      startPlaySite(scene, { store, ...settings }).then((site) => (sites.push(site), site));
     await test(start, scene).finally(() => Promise.all(sites.map(({ close }) => close())));
   });
 
@@ -48,12 +56,24 @@ describe("An invitation", () => {
       expect(accepted).to.deep.include({ host: ada.address, guests: [bob.address], settings: WAGER });
       expect(await codeOf(send(site, eve, { type: "join", id }, WAGER))).to.equal("INVITATION_FULL");
       const seek = (player: PlayerAccount, onStage = (): void => undefined) =>
-        findTable({ server: site.server, player, ticket: ticketOf(accepted)!, onStage, signal: new AbortController().signal });
+        findTable({
+          server: site.server,
+          player,
+          ticket: ticketOf(accepted)!,
+          onStage,
+          signal: new AbortController().signal,
+        });
       expect(await codeOf(seek(eve))).to.equal("FORGED");
       let waiting: Promise<unknown> | undefined;
       await new Promise<void>((resolve) => (waiting = seek(bob, resolve)));
       for (const { account } of [ada, bob]) expect(await api.sessionsOf(account.index)).to.deep.equal([]);
+      const { session: own } = await bob.account.openSession(bob.balance, {
+        ...{ ...FREE, stake: 0n, players: 2, setup: new Uint8Array(), game: (await api.games())[0]! },
+        startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
+      });
       const table = await seek(ada);
+      for (const name of ["999-a", `${table!.index}-a`, tableName(own)])
+        expect(await codeOf(send(site, bob, { type: "start", id, table: name }, WAGER)), name).to.equal("NOT_STARTED");
       expect(await waiting).to.deep.equal(table);
       await send(site, ada, { type: "start", id, table: tableName(table!) }, WAGER);
       expect(await codeOf(send(site, bob, { type: "join", id }, WAGER))).to.equal("INVITATION_CLOSED");
@@ -74,11 +94,15 @@ describe("An invitation", () => {
         () => changeInvitation(site.server, { id: "0x02" }, ada, { type: "leave", id }, FREE),
         () => send(site, eve, { type: "leave", id }),
         () => send(site, eve, { type: "start", id, table: "1-a" }),
-        ...[{ stake: "101" }, { moveSeconds: 61 }, { gameId: 2 }].map((change) => () => send(site, eve, creation({ ...FREE, ...change }), { ...FREE, ...change })),
+        ...[{ stake: "101" }, { moveSeconds: 61 }, { gameId: 2 }].map(
+          (change) => () => send(site, eve, creation({ ...FREE, ...change }), { ...FREE, ...change }),
+        ),
       ];
       const codes = [];
       for (const attempt of attempts) codes.push(await codeOf(attempt()));
-      expect(codes.join(" ")).to.equal("FORGED FORGED FORGED NOT_INVITED NOT_INVITED NOT_OFFERED NOT_OFFERED NOT_OFFERED");
+      expect(codes.join(" ")).to.equal(
+        "FORGED FORGED FORGED NOT_INVITED NOT_INVITED NOT_OFFERED NOT_OFFERED NOT_OFFERED",
+      );
       await send(site, bob, { type: "join", id });
       expect((await send(site, bob, { type: "leave", id })).guests).to.deep.equal([]);
       expect((await send(site, ada, { type: "leave", id })).state).to.equal("cancelled");
@@ -104,7 +128,9 @@ describe("An invitation", () => {
         );
         const created = send(sites[0], ada, creation());
         const { id } = await created;
-        const codes = await Promise.all(guests.map((guest, at) => codeOf(send(sites[at]!, guest, { type: "join", id }))));
+        const codes = await Promise.all(
+          guests.map((guest, at) => codeOf(send(sites[at]!, guest, { type: "join", id }))),
+        );
         expect(codes).to.have.members(["done", "INVITATION_FULL"]);
         expect(await accepted).to.equal(1);
         socket.terminate();
@@ -113,29 +139,80 @@ describe("An invitation", () => {
       }
     }),
   );
-
-  it("lasts a day, counts against limits until it is deleted, and calls its players at most every five minutes [INVITE-3]", async () => {
-    const [engine, clock] = [openEngine<InvitationTables>({ sqlite: ":memory:" }, () => undefined), { time: 1, now: () => clock.time }];
-    const store = new InvitationStore(engine, clock, () => undefined, { perAddress: MAX_INVITATIONS + 1, total: MAX_INVITATIONS + 2 });
-    const create = (address: string) => store.create({ id: `${++clock.time}`, host: "ada", language: "en", address }, FREE);
-    for (let count = 0; count <= MAX_INVITATIONS; count++) await create("home");
-    expect((await store.find(["2", "3"])).map(({ state }) => state)).to.deep.equal(["cancelled", "open"]);
-    const codes = [await codeOf(create("home")), await codeOf(create("work")), await codeOf(create("school"))];
-    expect(codes).to.deep.equal(["TOO_MANY_INVITATIONS", "done", "TOO_MANY_INVITATIONS"]);
-    const call = async (player: string) => (clock.time++, await store.apply({ type: "join", id: "9" }, player)).called_at;
-    const calls = [await call("bob"), await call("bob"), await call("ada")];
-    expect(calls.map((at) => at - calls[0]!)).to.deep.equal([0n, 0n, 2n]);
-    clock.time = 8 + 1_000 * INVITATION_SECONDS;
-    expect([await codeOf(store.get("8")), await codeOf(store.get("9"))]).to.deep.equal(["UNKNOWN", "done"]);
-    await store.sweep();
-    expect(await codeOf(create("home"))).to.equal("done");
-    await engine.close();
-  });
 });
+
+for (const kind of ["SQLite", "PostgreSQL"]) {
+  describe(`The invitations in ${kind}`, () => {
+    const clock = { time: 1, now: () => clock.time };
+    let [postgres, engine, store]: [LocalPostgres?, SqlEngine<InvitationTables>?, InvitationStore?] = [];
+    const create = async (host: string, address = host, seats = 2) =>
+      (await store!.create({ id: `${++clock.time}`, host, language: "en", address }, { ...FREE, seats })).id;
+    const rows = () => engine!.db.selectFrom("invitations").selectAll().orderBy("expires_at").execute();
+    const act = (type: "join" | "leave", id: string, player: string) => (
+      clock.time++,
+      store!.apply({ type, id }, player)
+    );
+
+    before(async () => {
+      postgres = kind === "SQLite" ? undefined : await startPostgres();
+      const at = postgres ? { postgres: await postgres.createDatabase("invitations") } : { sqlite: ":memory:" };
+      engine = openEngine<InvitationTables>(at, () => undefined);
+      store = new InvitationStore(engine, clock, () => undefined, { host: 12, address: 15, total: 20 });
+    });
+    afterEach(() => ((clock.time += 1_000 * INVITATION_SECONDS), store!.sweep()));
+    after(() => engine?.close().finally(() => postgres?.stop()));
+
+    it("last a day [INVITE-3]", async () => {
+      const [first, second] = [await create("ada"), await create("ada")];
+      clock.time += 1_000 * INVITATION_SECONDS - 1;
+      expect([await codeOf(store!.get(first)), await codeOf(store!.get(second))]).to.deep.equal(["UNKNOWN", "done"]);
+      await store!.sweep();
+      expect(await rows()).to.have.lengthOf(1);
+    });
+
+    it("are limited per host in all states, and closed ones are deleted first [INVITE-3]", async () => {
+      const kept = await create("ada");
+      for (let count = 0; count < 15; count++) await act("leave", await create("ada"), "ada");
+      expect([(await rows()).length, (await store!.get(kept)).state]).to.deep.equal([12, "open"]);
+      for (let count = 0; count < 15; count++) await create("ada");
+      expect((await rows()).map(({ state }) => state)).to.deep.equal([
+        "cancelled",
+        "cancelled",
+        ...Array(MAX_INVITATIONS).fill("open"),
+      ]);
+    });
+
+    it("make room at the expense of the hosts and IP addresses that have the most [INVITE-3]", async () => {
+      const modest = [await create("ada", "school"), await create("bob", "home"), await create("bob", "home")];
+      for (let count = 0; count < 24; count++) await create(`eve ${count % 3}`, "school");
+      expect((await rows()).filter(({ address }) => address === "school")).to.have.lengthOf(15);
+      for (let count = 0; count < 24; count++) await create(`mallory ${count}`, `proxy ${count % 2}`);
+      modest.push(await create("dan", "work"));
+      expect(await store!.find(modest)).to.have.lengthOf(4);
+      expect((await rows()).length).to.be.within(19, 20);
+    });
+
+    it("call their players once all seats are taken, and then every five minutes at most per side [INVITE-6]", async () => {
+      const [id, calls] = [await create("ada", "home", 3), new Map<bigint, string>()];
+      const join = async (player: string) =>
+        act("join", id, player).then((row) => calls.set(row.called_at, row.caller));
+      await join("bob");
+      for (const guest of ["eve", "eve", "mallory"]) {
+        for (const player of [guest, "bob", "ada"]) await join(player);
+        await act("leave", id, guest);
+      }
+      clock.time += 300_000;
+      await join("dan");
+      expect([...calls.values()]).to.deep.equal(["", "eve", "ada", "dan"]);
+    });
+  });
+}
 
 describe("A link preview", () => {
   const tagsOf = (html: string): Record<string, string> =>
-    Object.fromEntries([...html.matchAll(/property="og:(\w+)" content="([^"]*)"/g)].map(([, name, text]) => [name, text]));
+    Object.fromEntries(
+      [...html.matchAll(/property="og:(\w+)" content="([^"]*)"/g)].map(([, name, text]) => [name, text]),
+    );
 
   it(
     "names the host, the game and the wager, has a picture, and adds nothing else to the page [INVITE-4]",
@@ -152,13 +229,18 @@ describe("A link preview", () => {
       });
       expect(withoutPreview(page)).to.equal(withoutPreview(PAGE));
       const picture = await fetch(tagsOf(page).image!);
-      expect([picture.headers.get("content-type"), Buffer.from(await picture.arrayBuffer())]).to.deep.equal(["image/png", PICTURE]);
+      expect([picture.headers.get("content-type"), Buffer.from(await picture.arrayBuffer())]).to.deep.equal([
+        "image/png",
+        PICTURE,
+      ]);
 
       const { session } = await ada.account.openSession(ada.balance, {
         ...{ ...FREE, stake: 0n, players: 2, setup: new Uint8Array(), game: (await ada.api.games())[0]! },
         startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
       });
-      expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(`${name}: ${ada.address.slice(0, 6)}`);
+      expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(
+        `${name}: ${ada.address.slice(0, 6)}`,
+      );
       expect(tagsOf(await pageAt("/play/tic-tac-toe")).title).to.equal(name);
       for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"])
         expect(await pageAt(path), path).to.equal(PAGE);

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { Wallet, hashMessage } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
+import { ticketOf } from "../../../protocol/api/invitations";
 import { SIT_MS, START_SECONDS, type FromLobby, type MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { anonymousClient } from "../../../runtime/http/client";
@@ -90,6 +91,18 @@ describe("The lobby", () => {
     await pass(0);
     expect(tables()).to.deep.equal(["p5 p4"]);
     expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
+  });
+
+  it("draws the opener of an invitation's table when its players meet, whatever their order [INVITE-5]", async () => {
+    const invitation = { id: "id", host: "p1", guests: ["p0"], settings: TICKET, state: "open", expires: 0 } as const;
+    const invited = ticketOf({ ...invitation, players: ["p1", "p0"] });
+    ticket(1, {}, { ...invited, drawsOpener: false });
+    ticket(0, {}, invited);
+    await pass(0);
+    expect(tables(), "one player cannot opt out of the draw").to.deep.equal([]);
+    ticket(1, {}, invited);
+    await pass(0);
+    expect(tables()).to.deep.equal(["p0 p1"]);
   });
 
   it("has one wish of an owner, and none of a closed socket", async () => {

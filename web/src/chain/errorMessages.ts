@@ -31,7 +31,6 @@ const SENTENCES: Readonly<Record<string, string>> = {
   TOO_MANY_BOT_GAMES: t("Finish one of your games against bots first."),
   INVITATION_CLOSED: t("This invitation was cancelled or has been used."),
   INVITATION_FULL: t("Someone else has accepted this invitation."),
-  TOO_MANY_INVITATIONS: t("Too many invitations were sent today. Try again later."),
   NO_MARKET: t("This item cannot be traded on layer 2 until its developer opens a market for it."),
   BAD_ORDER: t("The marketplace cannot accept this listing yet. Try again in a moment."),
   TOO_MANY_ORDERS: t("You already have the maximum of 20 listings. Cancel one first."),

@@ -8,20 +8,14 @@ import { becomePlayer } from "../../../account/player";
 import { requireNetwork, server } from "../../../chain/networkState";
 import { language } from "../../../ui/settings";
 import { keepInvitation } from "./inbox";
-
-/** The time for which a player counts as present after confirming an invitation. */
-const READY_MS = 600_000;
+import type { Confirmation } from "./presence";
 
 /** A player's confirmation that they are present, and agree to an invitation's wager. */
-export interface Readiness {
+export interface Readiness extends Confirmation {
   readonly id: string;
-  /** The settings that the player agreed to. The site cannot replace them by reporting others later. */
-  readonly settings: TableSettings;
   readonly player: PlayerAccount;
   /** The item that the player brings, or 0 for none. */
   readonly item: bigint;
-  /** The time at which the confirmation lapses, in Unix milliseconds. */
-  readonly until: number;
 }
 
 /** It is held only in memory, so a player who has closed the page is never seated without being asked again. */
@@ -41,7 +35,7 @@ export async function confirmInvitation(
   if (item !== 0n) await ownItem(player, item);
   const invitation = await sendAction(player, action, settings);
   keepInvitation(player.address, invitation.id);
-  readiness.value = { id: invitation.id, settings, player, item, until: Date.now() + READY_MS };
+  readiness.value = { id: invitation.id, settings, player, item, confirmedAt: Date.now() };
   return invitation;
 }
 

@@ -1,28 +1,37 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { ticketOf, type Invitation } from "../../../../../protocol/api/invitations";
 import { useSeeking } from "../useSeeking";
 import { readiness, sendAction } from "./invite";
+import { INPUT_EVENTS, isPresent } from "./presence";
 
 /**
  * Keeps the user's ticket for an invitation in the lobby while the user is present, and navigates to the table once all
- * players are. The user is present if they have confirmed the invitation recently and its page is visible. No seat is
- * taken, and so no wager is at risk, at any other time.
+ * players are. The user is present while the page is visible and `isPresent` holds. No seat is taken, and so no wager is
+ * at risk, at any other time.
  */
 export function useMeeting(invitation: Invitation) {
   const [{ id, state }, seeking, isVisible] = [invitation, useSeeking(), useSignal(!document.hidden)];
+  const [activeAt, hasStarted] = [useRef(0), useSignal(false)];
   const ready = readiness.value?.id === id ? readiness.value : undefined;
   const lapse = (): void => void (readiness.value?.id === id && (readiness.value = undefined));
   useEffect(() => {
     const update = (): void => {
       // Timers stand still while a device sleeps.
-      if (Date.now() >= (readiness.value?.until ?? 0)) lapse();
+      if (readiness.value && !isPresent(readiness.value, activeAt.current, Date.now())) lapse();
       isVisible.value = !document.hidden;
     };
+    const onInput = (): void => {
+      // Input extends a confirmation, but does not revive one that has lapsed.
+      update();
+      activeAt.current = Date.now();
+    };
+    for (const type of INPUT_EVENTS) document.addEventListener(type, onInput, { passive: true });
     const timer = setInterval(update, 1_000);
     document.addEventListener("visibilitychange", update);
     return () => {
       clearInterval(timer);
+      for (const type of INPUT_EVENTS) document.removeEventListener(type, onInput);
       document.removeEventListener("visibilitychange", update);
       lapse();
     };
@@ -32,15 +41,19 @@ export function useMeeting(invitation: Invitation) {
   // A ticket for other players, or one that is no longer wanted, is withdrawn. The next effect then submits the new one.
   useEffect(() => seeking.cancel, [`${wanted?.players}`]);
   useEffect(() => {
-    if (seeking.isBusy || !wanted || ready === undefined || ready !== readiness.value || Date.now() >= ready.until) return;
+    if (seeking.isBusy || !wanted || ready === undefined || ready !== readiness.value) return;
+    if (!isPresent(ready, activeAt.current, Date.now())) return;
     // The move clock starts as soon as the last seat is taken.
     import("../table/TablePage").catch(() => undefined);
     const { player, item, settings } = ready;
     const onStart = (table: string): void => {
+      hasStarted.value = true;
       lapse();
       sendAction(player, { type: "start", id, table }, settings).catch(() => undefined);
     };
     seeking.seek(wanted, item, { player, onStart, onFailure: lapse });
   }, [`${wanted?.players}`, seeking.isBusy, ready]);
-  return { isReady: ready !== undefined, stage: seeking.stage, problem: ready ? undefined : seeking.problem };
+  // This page stays visible while the table's page loads, and must not offer to start the game again.
+  const stage = hasStarted.value ? "sitting" : seeking.stage;
+  return { isReady: ready !== undefined, stage, problem: ready ? undefined : seeking.problem };
 }
