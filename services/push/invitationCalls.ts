@@ -3,8 +3,8 @@ import { playersOf, type InvitationTables } from "../web/invitations/invitationS
 import type { Notification } from "./pushSender";
 
 /**
- * Returns the notifications that invitations have caused since a time. When a player accepts an invitation or comes back
- * to it, its other players are called.
+ * Returns the notifications that invitations have caused since a time. When a player takes an invitation's last seat or
+ * comes back to it, its other players are called.
  * @param since In Unix milliseconds, like `now`.
  */
 export async function invitationCalls(
