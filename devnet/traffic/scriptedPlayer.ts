@@ -3,7 +3,7 @@ import type { GameWithRules } from "../../protocol/api/hostedGames";
 import type { MatchmakingTicket } from "../../protocol/api/lobby";
 import { pause } from "../../sdk/chain/pause";
 import { networkOf, serverAt } from "../../sdk/command/studio";
-import { botMove } from "../../sdk/games/bots/botMove";
+import { botMove } from "../../sdk/bots/botMove";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../sdk/site/playerAccount";
 import { findTable } from "../../sdk/site/lobby";

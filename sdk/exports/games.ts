@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 export type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
-export { botMove, type BotMove, type BotOptions } from "../games/bots/botMove";
+export { botMove, type BotMove, type BotOptions } from "../bots/botMove";
 export type { BotLevel } from "../../protocol/api/bots";
 export { heist } from "../games/heist";
 export { liarsDice } from "../games/liarsDice";

@@ -1,7 +1,7 @@
 import { Notifier } from "../../runtime/async/notifier";
 import type { Clock } from "../../runtime/ports";
 import { SdkError } from "../../sdk/errors";
-import { botMove, type BotOptions } from "../../sdk/games/bots/botMove";
+import { botMove, type BotOptions } from "../../sdk/bots/botMove";
 import { L2Account } from "../../sdk/layer2/l2Account";
 import type { L2Venue } from "../../sdk/layer2/l2Domain";
 import { keySigner } from "../../sdk/layer2/l2Signer";

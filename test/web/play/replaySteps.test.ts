@@ -4,7 +4,7 @@ import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { hexToBytes } from "../../../protocol/hex";
 import type { Position } from "../../../sdk/board/host";
 import { LocalTable, type PastState } from "../../../sdk/board/localTable";
-import { botMove } from "../../../sdk/games/bots/botMove";
+import { botMove } from "../../../sdk/bots/botMove";
 import { heist } from "../../../sdk/games/heist";
 import { liarsDice } from "../../../sdk/games/liarsDice";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";

@@ -4,7 +4,7 @@ import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { Position } from "../../../../../sdk/board/host";
 import { LocalTable } from "../../../../../sdk/board/localTable";
-import { botMove } from "../../../../../sdk/games/bots/botMove";
+import { botMove } from "../../../../../sdk/bots/botMove";
 import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../../../sdk/rules/rules";
 import { botName } from "../../../account/knownNames";

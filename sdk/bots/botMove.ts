@@ -1,13 +1,13 @@
-import type { BotLevel } from "../../../protocol/api/bots";
-import { bytesToHex, hexToBytes } from "../../../protocol/hex";
-import { withNote } from "../../board/choices";
-import type { Move, Position } from "../../board/host";
-import type { Rules } from "../../rules/rules";
-import type { GameBoard, SimplePlayer } from "../gameBoard";
-import { heist } from "../heist";
-import { liarsDice } from "../liarsDice";
-import { rockPaperScissors } from "../rockPaperScissors";
-import { ticTacToe } from "../ticTacToe";
+import type { BotLevel } from "../../protocol/api/bots";
+import { bytesToHex, hexToBytes } from "../../protocol/hex";
+import { withNote } from "../board/choices";
+import type { Move, Position } from "../board/host";
+import type { Rules } from "../rules/rules";
+import type { GameBoard, SimplePlayer } from "../games/gameBoard";
+import { heist } from "../games/heist";
+import { liarsDice } from "../games/liarsDice";
+import { rockPaperScissors } from "../games/rockPaperScissors";
+import { ticTacToe } from "../games/ticTacToe";
 import { HEIST_BOTS, LIARS_DICE_BOTS, ROCK_PAPER_SCISSORS_BOTS, TIC_TAC_TOE_BOTS } from "./sampleBots";
 import { searchMove } from "./searchMove";
 

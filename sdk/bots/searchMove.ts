@@ -1,6 +1,6 @@
-import type { BotLevel } from "../../../protocol/api/bots";
-import type { GasMeter, Rules } from "../../rules/rules";
-import { pick } from "../simplePlayers";
+import type { BotLevel } from "../../protocol/api/bots";
+import type { GasMeter, Rules } from "../rules/rules";
+import { pick } from "../games/simplePlayers";
 
 /** The number of simulated games per move. */
 const PLAYOUTS: Readonly<Record<BotLevel, number>> = { easy: 0, medium: 12, hard: 300 };

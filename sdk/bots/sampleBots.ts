@@ -1,10 +1,10 @@
-import type { BotLevel } from "../../../protocol/api/bots";
-import type { SimplePlayer } from "../gameBoard";
-import { CREWS, heist, type HeistChoice, type HeistView } from "../heist";
-import { FACES, liarsDice, ownDice, type LiarsDiceBid, type LiarsDiceChoice, type LiarsDiceView } from "../liarsDice";
-import { HANDS, type RockPaperScissorsChoice, type RockPaperScissorsView } from "../rockPaperScissors";
-import { pick, simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../simplePlayers";
-import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "../ticTacToe";
+import type { BotLevel } from "../../protocol/api/bots";
+import type { SimplePlayer } from "../games/gameBoard";
+import { CREWS, heist, type HeistChoice, type HeistView } from "../games/heist";
+import { FACES, liarsDice, ownDice, type LiarsDiceBid, type LiarsDiceChoice, type LiarsDiceView } from "../games/liarsDice";
+import { HANDS, type RockPaperScissorsChoice, type RockPaperScissorsView } from "../games/rockPaperScissors";
+import { pick, simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../games/simplePlayers";
+import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "../games/ticTacToe";
 
 type Bots<View, Choice> = Readonly<Record<BotLevel, SimplePlayer<View, Choice>>>;
 
