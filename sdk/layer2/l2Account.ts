@@ -508,6 +508,8 @@ export class L2Account {
    *
    * After a network error, a timeout or HTTP status 502, 503 or 504, the same signed bytes are sent again for up to
    * `resendMs`. They can be executed only once, and a sequencer that has already executed them returns their receipt.
+   * If no receipt arrives, the error is `SEQUENCER_UNAVAILABLE` even if a later copy was rejected, because the first
+   * may have been executed. An unsigned transaction, such as `SessionSettle`, has no nonce and is sent only once.
    *
    * A transaction that was rejected or got no response can still be executed later, because the sequencer has its
    * signature. This client therefore signs the next transaction with the same nonce, so that only one of the two can be
@@ -516,8 +518,8 @@ export class L2Account {
    * @param expected The expected contents of the leaves that the transaction refers to.
    * @returns The sequencer's receipt.
    * @throws `L2_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
-   *   `context.message`, or `SEQUENCER_UNAVAILABLE` if it does not respond. If the failure happens during submission,
-   *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
+   *   `context.message`, or `SEQUENCER_UNAVAILABLE` if the outcome is unknown. After a failed submission, `context`
+   *   also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
    * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_L2_LEAF` if it does not exist.
    * @throws `UNKNOWN_L2_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
    * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have

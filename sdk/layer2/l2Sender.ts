@@ -22,6 +22,8 @@ interface SignedAs extends SignerAccount {
 
 const ACCOUNT = "account";
 const RESEND_PAUSE_MS = 500;
+/** The rejection codes that describe the sequencer's condition and say nothing about the transaction. */
+export const TEMPORARY_REJECTIONS: readonly string[] = ["BUSY", "L1_UNAVAILABLE", "RATE_LIMITED"];
 
 /**
  * Signs and submits one account's transactions. It tracks nonces so that a dishonest sequencer cannot get both a
@@ -88,7 +90,11 @@ export class L2Sender {
     throw new SdkError("NONCE_MOVED", { context: { hash: before.hash, nonce: before.nonce } });
   }
 
-  /** Submits a transaction, and resends the same bytes for up to `resendMs` while its outcome is unknown. */
+  /**
+   * Submits a transaction, and resends the same bytes for up to `resendMs` while its outcome is unknown.
+   * @param nonce Omitted for an unsigned transaction. That is sent only once, because nothing stops a second copy from
+   *   acting on a later leaf with the same index.
+   */
   private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
     const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
     const until = performance.now() + this.settings.resendMs;
@@ -97,19 +103,20 @@ export class L2Sender {
       if (unknown) await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
       const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
         if (!(cause instanceof SdkError)) throw cause;
-        const error = new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
-        if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503) unknown = error;
-        else if (!unknown) throw error;
+        const details = { context: { ...cause.context, ...named }, cause };
+        if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503)
+          unknown = new SdkError("SEQUENCER_UNAVAILABLE", details);
+        else if (!unknown) throw new SdkError(cause.code, details);
         return [];
       });
       if (result === undefined) continue;
       if ("status" in result) return result;
       // The rejection may mean that the cached leaves are out of date.
       this.known.clear();
-      // An earlier attempt may have used the nonce, so this does not prove that the transaction failed.
-      if (unknown && result.error === "NONCE_USED") break;
-      throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
-    } while (performance.now() < until);
+      if (!unknown) throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
+      // An earlier copy may have been executed, so no rejection of this one proves that the transaction failed.
+      if (!TEMPORARY_REJECTIONS.includes(result.error)) break;
+    } while (nonce !== undefined && performance.now() < until);
     throw unknown;
   }
 

@@ -224,6 +224,8 @@ describe("L2Account", () => {
   }
   const loseResponse = (send: () => Promise<Response>) => send().then(() => Promise.reject(new TypeError("reset")));
   const respond = (status: number) => async () => Response.json({ error: "BUSY", message: "" }, { status });
+  const reject = (error: string) => async (send: () => Promise<Response>) =>
+    new Response((await (await send()).text()).replace(/"status":"\w+"/, `"error":"${error}","message":""`));
 
   it("resends the same bytes until it has a receipt, and pays once", () =>
     withSequencer(async ({ baseUrl, account }) => {
@@ -244,15 +246,34 @@ describe("L2Account", () => {
       expect(bodies.length).to.be.at.most(3);
     }));
 
-  it("does not report a resent transaction as rejected if its own first copy may have used the nonce", () =>
-    withSequencer(async ({ baseUrl }) => {
-      const forgetReceipt = async (send: () => Promise<Response>) =>
-        new Response((await (await send()).text()).replace(/"status":"\w+"/, '"error":"NONCE_USED","message":""'));
-      const { pay } = await troubled(baseUrl, [loseResponse, forgetReceipt]);
-      expect([(await failure(pay())).code, (await failure(pay())).code]).to.deep.equal([
-        "SEQUENCER_UNAVAILABLE",
-        "NONCE_MOVED",
+  it("keeps resending a transaction with an unknown outcome while the rejections are temporary", () =>
+    withSequencer(async ({ baseUrl, account }) => {
+      const { pay } = await troubled(baseUrl, [
+        loseResponse,
+        ...["BUSY", "L1_UNAVAILABLE", "RATE_LIMITED"].map(reject),
       ]);
+      expect(await pay()).to.include({ nonce: 0n });
+      expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
+    }));
+
+  it("does not report a resent transaction as rejected, because its first copy may have been executed", () =>
+    withSequencer(async ({ baseUrl }) => {
+      for (const error of ["NONCE_USED", "FORGED", "UNKNOWN_LEAF", "BUSY"]) {
+        const { alice, pay } = await troubled(baseUrl, [loseResponse, reject(error)]);
+        // The time is up after the second copy.
+        if (error === "BUSY") alice.resendMs = 400;
+        const codes = [(await failure(pay())).code, (await failure(pay())).code];
+        expect(codes, error).to.deep.equal(["SEQUENCER_UNAVAILABLE", "NONCE_MOVED"]);
+      }
+    }));
+
+  it("sends a transaction without a nonce only once", () =>
+    withSequencer(async ({ baseUrl }) => {
+      for (const kind of ["SessionSettle", "SessionTimeout"] as const) {
+        const { alice, bodies } = await troubled(baseUrl, [respond(503)]);
+        const { code } = await failure(alice.send({ kind, session: 99 }));
+        expect([code, bodies.length], kind).to.deep.equal(["SEQUENCER_UNAVAILABLE", 1]);
+      }
     }));
 
   it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
