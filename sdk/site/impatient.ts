@@ -10,6 +10,18 @@ export interface Reader {
   onLate(): void;
 }
 
+/** A read that was wrapped by `impatient`. */
+export interface Impatient<Value> {
+  readonly read: () => Promise<Value>;
+  /** Makes the current call of `read` reject, if the reader is hurried. */
+  readonly interrupt: () => void;
+  /**
+   * Waits up to a second for a read whose call has rejected, and cannot be interrupted. Resolves to true if the next
+   * call of `read` gets its result.
+   */
+  readonly finish: () => Promise<boolean>;
+}
+
 /**
  * Wraps a read so that a slow server cannot hold up a running game.
  *
@@ -17,7 +29,10 @@ export interface Reader {
  * news, or when `interrupt` is called. The read continues, and further calls reject at once. When it succeeds, the next
  * call gets its result, so constant news cannot keep that result from the reader.
  */
-export function impatient<Value>(source: () => Promise<Value>, { isHurried, hasNews, onLate }: Reader) {
+export function impatient<Value>(
+  source: () => Promise<Value>,
+  { isHurried, hasNews, onLate }: Reader,
+): Impatient<Value> {
   let late: Promise<Value> | undefined;
   let isRunning = false;
   let stopWaiting: (() => void) | undefined;
@@ -39,5 +54,16 @@ export function impatient<Value>(source: () => Promise<Value>, { isHurried, hasN
       const timer = setTimeout(stopWaiting, hasNews() ? 0 : WAIT_MS);
       reading.finally(done).then(resolve, reject);
     });
-  return { read, interrupt: (): void => stopWaiting?.() };
+  const finish = (): Promise<boolean> =>
+    new Promise((resolve) => {
+      if (late === undefined) return resolve(false);
+      const timer = setTimeout(resolve, WAIT_MS, false);
+      late
+        .finally(() => clearTimeout(timer))
+        .then(
+          () => resolve(true),
+          () => resolve(false),
+        );
+    });
+  return { read, finish, interrupt: () => stopWaiting?.() };
 }

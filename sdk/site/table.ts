@@ -6,18 +6,19 @@ import { encodeSigned } from "../../protocol/layer2/transactions/transactions";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
 import { SdkError } from "../errors";
+import { TEMPORARY_REJECTIONS } from "../layer2/l2Sender";
 import { parseSession, type L2Session, type SequencerApi } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
-import { impatient } from "./impatient";
+import { impatient, type Impatient } from "./impatient";
 import { playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
 import { SeatLane } from "./seatLane";
 import type { Server } from "./server";
 import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
-import { progressOf } from "./postedApi";
+import { progressOf, type PostedTable } from "./postedApi";
 import { PostedResult, type ResultSource } from "./postedResult";
 
 const POLL_MS = 500;
@@ -30,7 +31,7 @@ const CERTIFICATE_MS = 3_000;
 /** The longest pause after a failure for a seated player, and for a spectator, in milliseconds. */
 const [RETRY_MS, MAX_PAUSE_MS] = [1_000, 8_000];
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
-const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "L1_UNAVAILABLE", "RATE_LIMITED", "WRONG_TIME"];
+const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "WRONG_TIME", ...TEMPORARY_REJECTIONS];
 
 /** A snapshot of a layer 2 game for display, from the perspective of one player or a spectator. */
 export interface TableView {
@@ -170,8 +171,8 @@ export class Table {
   private isOld = true;
   private isDue = false;
   private endPause: () => void = () => undefined;
-  /** Ends the wait for the indexer, so that a move is sent or shown without delay. */
-  private readonly interrupt?: () => void;
+  /** The reads from the indexer, which are interrupted so that a move is sent or shown without delay. */
+  private readonly indexer: Impatient<PostedTable | undefined> | undefined;
 
   /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
@@ -179,7 +180,8 @@ export class Table {
     const isHurried = (): boolean =>
       this.view.position !== undefined && this.view.phase !== "gone" && !this.view.isPaid;
     const reader = { isHurried, hasNews: () => this.pushed !== undefined, onLate: () => this.compare() };
-    if (sources.posted) ({ read: sources.posted, interrupt: this.interrupt } = impatient(sources.posted, reader));
+    this.indexer = sources.posted && impatient(sources.posted, reader);
+    if (this.indexer) sources.posted = this.indexer.read;
     this.posted = new PostedWatch(options.rules, sources, () => this.now());
     this.result = new PostedResult(options.forcing ?? {});
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
@@ -264,7 +266,7 @@ export class Table {
         return "NOT_STORED";
       this.saved = saved;
       await this.describe(session);
-      this.interrupt?.();
+      this.indexer?.interrupt();
       return void this.wake();
     });
   }
@@ -287,7 +289,7 @@ export class Table {
     if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
       this.pushed = session;
     else this.isOld ||= mayFetch;
-    if (this.pushed) this.interrupt?.();
+    if (this.pushed) this.indexer?.interrupt();
     this.wake();
   }
 
@@ -459,10 +461,14 @@ export class Table {
    * settings and the posted batches, so that the sequencer cannot trigger an early reveal.
    */
   private async mayReveal(session: L2Session, seat: number, move: string): Promise<boolean> {
-    const { table } = this.posted;
-    const stake = BigInt((this.options.agreed ?? table ?? session).stake);
+    const stake = BigInt((this.options.agreed ?? this.posted.table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
     const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - POSTING_TIMEOUT_SECONDS;
+    // After an interrupted read, the deadline may be that of an earlier turn.
+    if (this.posted.table && isNear(this.posted.table.deadline) && (await this.indexer?.finish())) {
+      if (await this.posted.read(true, true)) this.isOld = true;
+    }
+    const { table } = this.posted;
     if (table !== undefined && isNear(table.deadline)) return true;
     // Check with the witness, because an indexer that reports too late a deadline would delay the reveal until the turn
     // is lost.

@@ -7,8 +7,12 @@ describe("an impatient read", () => {
     let onLate = (): void => undefined;
     const late = new Promise<void>((resolve) => (onLate = resolve));
     const source = () => new Promise<string>((resolve) => responses.push(resolve));
-    const { read, interrupt } = impatient(source, { isHurried: () => isHurried, hasNews: () => hasNews, onLate });
-    return { responses, late, interrupt, read: () => read().catch(() => "rejected") };
+    const { read, interrupt, finish } = impatient(source, {
+      isHurried: () => isHurried,
+      hasNews: () => hasNews,
+      onLate,
+    });
+    return { responses, late, interrupt, finish, read: () => read().catch(() => "rejected") };
   }
 
   it("stops waiting when it is interrupted, and gives the result to a later call", async () => {
@@ -26,6 +30,18 @@ describe("an impatient read", () => {
     responses[0]?.("posted");
     await late;
     expect([await read(), responses.length]).to.deep.equal(["posted", 1]);
+  });
+
+  it("finishes an interrupted read on request, unless the server stays silent", async () => {
+    const { read, interrupt, finish, responses } = scene({});
+    expect(await finish()).to.equal(false);
+    void read();
+    interrupt();
+    expect(await finish()).to.equal(false);
+    const finished = finish();
+    interrupt();
+    responses[0]?.("posted");
+    expect([await finished, await read(), responses.length]).to.deep.equal([true, "posted", 1]);
   });
 
   it("ignores an interruption while no game is running", async () => {

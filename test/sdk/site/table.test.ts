@@ -450,6 +450,24 @@ describe("A seat at a table", () => {
   );
 
   it(
+    "does not reveal a secret because of an old deadline while the indexer is being read",
+    withGame(async (game) => {
+      const current = await game.post();
+      let posted = async (): Promise<PostedTable> => ({ ...current, deadline: now() });
+      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => posted() });
+      const respond = await new Promise<(table: PostedTable) => void>((onRead) => {
+        posted = () => new Promise(onRead);
+        table.compare();
+      });
+      posted = async () => current;
+      await table.play({ move: "0x04", reveals: true });
+      setTimeout(respond, 200, current);
+      await until(() => table.view.awaitsCertificate || markAt(table, 4) === 0);
+      expect([table.view.awaitsCertificate, (await game.post()).state]).to.deep.equal([true, "0x000000"]);
+    }),
+  );
+
+  it(
     "believes neither the sequencer's stake nor its seat's key",
     withGame(async (game) => {
       const told = (await game.json()) as { players: object[] };
