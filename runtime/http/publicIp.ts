@@ -2,6 +2,9 @@ import { lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
 import { fromByteArray, isValid, parse } from "ipaddr.js";
 
+/** VPNs such as Tailscale assign addresses from the range of carrier-grade NAT. */
+const PRIVATE_RANGES = ["private", "uniqueLocal", "carrierGradeNat", "linkLocal", "loopback"];
+
 /** Thrown when an untrusted URL leads to this machine or to a private network. */
 export class PrivateIpError extends Error {
   constructor(host: string) {
@@ -19,6 +22,12 @@ export function isPublicIp(ip: string): boolean {
   const reached = address.range() === "rfc6052" ? fromByteArray(address.toByteArray().slice(-4)) : address;
   return reached.range() === "unicast";
 }
+
+/**
+ * Returns true for an IP address of one machine in a private network. This is stricter than not being public, which is
+ * also true of `0.0.0.0`, `::` and addresses that embed a public one.
+ */
+export const isPrivateIp = (ip: string): boolean => isValid(ip) && PRIVATE_RANGES.includes(parse(ip).range());
 
 /** Resolves a name to its public addresses only. The socket connects to these, so DNS rebinding gains nothing. */
 export const publicLookup: LookupFunction = (host, options, done) =>

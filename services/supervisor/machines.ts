@@ -3,6 +3,7 @@ import * as z from "zod";
 import { documentSchema } from "../../relayer/config/configSchema";
 import { configError } from "../../runtime/config/settings";
 import type { Listening } from "../../runtime/http/listen";
+import { isPrivateIp } from "../../runtime/http/publicIp";
 
 const LOOPBACK = "127.0.0.1";
 const ROLES = ["proxy", "web", "sequencer"] as const;
@@ -123,6 +124,12 @@ function problemsOf({ machines, origin, web, keeper, sequencer }: SharedSettings
   const keepers = machines.filter((each) => each.keeper !== undefined);
   return [
     origin === undefined && "origin: set this to the origin at which players reach all of the machines.",
+    ...machines.map(
+      ({ address }) =>
+        !isPrivateIp(address) &&
+        `machines: ${address} is not a private address, so the internal ports could be open to the internet. Use the ` +
+          "machine's address in a private network or a VPN.",
+    ),
     hasDuplicates(machines.map(({ address }) => address)) && "machines: two entries have the same address.",
     ...ROLES.filter((role) => role !== "sequencer" || !isForeign).map(
       (role) => withRole(machines, role).length === 0 && `machines: give at least one machine the role ${role}.`,

@@ -1,5 +1,4 @@
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
-import { isPublicIp } from "../../runtime/http/publicIp";
 import { MACHINE_REPORT_PATH, machineReport, type MachineReport } from "./machineReport";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask } from "./supervise";
@@ -16,12 +15,6 @@ export async function peerFindings(site: SiteConfig): Promise<readonly Finding[]
   const report = await own;
   return Promise.all([
     ofSecrets,
-    find("machines", "have private addresses", "connect the machines through a private network or a VPN", async () => {
-      const exposed = machines.map(({ address }) => address).filter(isPublicIp);
-      return exposed.length === 0
-        ? "yes"
-        : fail(`traffic to ${exposed.join(", ")} would cross the internet unencrypted`);
-    }),
     ...machines.map(({ address }) => agreementFinding(site, address, report)),
     ...(sequencers.length > 1 ? [leaderFinding(site)] : []),
     ...(roles.includes("web") ? [routeFinding(site)] : []),
@@ -31,7 +24,9 @@ export async function peerFindings(site: SiteConfig): Promise<readonly Finding[]
 
 /** Compares what a machine was started with to this machine's files. That also finds a change without a restart. */
 function agreementFinding({ layout }: SiteConfig, address: string, own: MachineReport): Promise<Finding> {
-  const remedy = `give all machines the same files and environment, and start or restart ${address}; see ${GUIDE}`;
+  const remedy =
+    `give all machines the same site.yaml and token secret, and start or restart ${address}; ` +
+    `see ${GUIDE} for what else each role needs`;
   return find(address, "runs with this machine's settings", remedy, async () => {
     const url = urlOf({ host: address, port: layout.reportPort });
     const response = await ask(url + MACHINE_REPORT_PATH);

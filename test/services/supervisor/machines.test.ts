@@ -85,7 +85,7 @@ describe("A site on several machines", () => {
 
   it("finds this machine by its network interfaces", () => {
     const machines = [
-      { ...MACHINES[0], address: "192.0.2.1" },
+      { ...MACHINES[0], address: "10.255.255.254" },
       { ...MACHINES[1], address: "127.0.0.1" },
     ];
     expect(load("", { machines }).layout.machine?.address).to.equal("127.0.0.1");
@@ -108,6 +108,22 @@ describe("A site on several machines", () => {
       [{ address: "10.0.0.1", roles: ["proxy"] }, second],
     ])
       expect(rejected({ machines }), JSON.stringify(machines)).to.deep.equal(["machines"]);
+  });
+
+  it("starts only if every machine has a private address", () => {
+    const problemsWith = (address: string) => rejected({ machines: [...MACHINES, { address, roles: ["proxy"] }] });
+    for (const address of [
+      "8.8.8.8",
+      "2606:4700::1",
+      "0.0.0.0",
+      "::",
+      "::ffff:808:808",
+      "::ffff:0:0",
+      "2002:808:808::1",
+    ])
+      expect(problemsWith(address), address).to.deep.equal(["machines"]);
+    for (const address of ["192.168.1.2", "172.16.0.1", "100.64.0.1", "fd00::1", "127.0.0.2"])
+      expect(problemsWith(address), address).to.deep.equal([]);
   });
 
   describe("under doctor", () => {
