@@ -23,6 +23,8 @@ export interface PastState {
   readonly turn: bigint | undefined;
 }
 
+type OnChange = (positions: readonly Position[], turn: bigint | undefined) => void;
+
 /**
  * Runs a game in memory with its real rules, without a network, wagers or deadlines. Use it for practice games and for
  * developing a board.
@@ -37,7 +39,7 @@ export class LocalTable {
     private readonly rules: Rules,
     private state: string,
     private readonly seats: number,
-    private readonly onChange: (positions: readonly Position[], turn: bigint | undefined) => void,
+    private readonly onChange: OnChange,
   ) {}
 
   /**
@@ -48,11 +50,7 @@ export class LocalTable {
    *   `Rules.turn`.
    * @returns The table, or `undefined` if the rules reject this number of players or these items.
    */
-  static async start(
-    rules: Rules,
-    items: readonly bigint[],
-    onChange: LocalTable["onChange"],
-  ): Promise<LocalTable | undefined> {
+  static async start(rules: Rules, items: readonly bigint[], onChange: OnChange): Promise<LocalTable | undefined> {
     const setup = new Uint8Array();
     const state = await (items.some(Boolean)
       ? rules.startWithItems(setup, items)

@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join, parse, posix, resolve } from "node:path";
 import { build } from "esbuild";
 import ts from "typescript";
+import { mergeImports } from "./mergeImports";
+import { publicDeclarations } from "./publicDeclarations";
 
 /**
  * Builds the SDK's npm package. It contains one compiled module per entry point, their type declarations, the contracts
@@ -42,6 +44,8 @@ const INCLUDED: ReadonlyMap<string, string> = new Map([
  * without capturing anything, so that code such as `new bytes[](0)` is not mistaken for a link.
  */
 const CODE_OR_LINK = /^ *```[\s\S]*?^ *```|`[^`]*`|!?\[([^\]]*)\]\(([^)#:]+)(#[^)]*)?\)/gm;
+/** Matches the file name that the bundler gives to code that several entry points share. */
+const CHUNK = /chunk-\w{8}\.js/g;
 /** Matches a relative import in a type declaration file. */
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 /**
@@ -57,8 +61,6 @@ const SHORTENABLE = /^(?:import|export) \{\n[^}]*\}|^\n|^(?: {2})+/gm;
 const OPTIONAL_SPACE = /(?<=[,;:=(){}&|]) | (?=[:(){}&|])|(?<=[\w\]"`]) (?=[-+*<>!?=[])|(?<=[-+*<>?\]]) (?=[\w["`])/g;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
-/** Matches consecutive private members of a declared class. The first is enough to keep the class's type nominal. */
-const PRIVATE_MEMBERS = /^(private [\w ]+\??;\n)(?:private [\w ]+\??;\n)+/gm;
 
 interface Manifest {
   readonly version: string;
@@ -126,9 +128,14 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     metafile: true,
     logLevel: "warning",
   });
-  for (const path of Object.keys(metafile.outputs)) {
+  const paths = Object.keys(metafile.outputs);
+  // The package is not served to browsers as it is, so its chunks need no content hashes in their names.
+  const chunks = paths.flatMap((path) => path.match(CHUNK) ?? []);
+  const numbered = (text: string): string => text.replace(CHUNK, (name) => `chunk-${chunks.indexOf(name)}.js`);
+  for (const path of paths) {
     const code = readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "");
-    writeFileSync(path, withoutOptionalSpaces(path, compact(code)));
+    rmSync(path);
+    writeFileSync(numbered(path), withoutOptionalSpaces(path, compact(mergeImports(numbered(code)))));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
@@ -193,16 +200,11 @@ function declare(entries: readonly string[]): void {
     };
     throw new Error(ts.formatDiagnostics(errors, host));
   }
-  // Write only the declarations reachable from the entry points, because half of the modules are internal.
   const wanted = entries.map((entry) => join(OUT, "types/sdk/exports", `${parse(entry).name}.d.ts`));
-  for (const path of wanted) {
-    const text = (declarations.get(path) as string).replace(IMPORT, (_, before: string, module: string) => {
-      const imported = resolve(path, "..", `${module}.d.ts`);
-      if (!wanted.includes(imported)) wanted.push(imported);
-      return `${before}${module}.js"`;
-    });
+  for (const [path, declared] of publicDeclarations(declarations, wanted)) {
+    const text = declared.replace(IMPORT, '$1$2.js"');
     mkdirSync(resolve(path, ".."), { recursive: true });
-    writeFileSync(path, withoutOptionalSpaces(path, text.replace(INDENTATION, "").replace(PRIVATE_MEMBERS, "$1")));
+    writeFileSync(path, withoutOptionalSpaces(path, text.replace(INDENTATION, "")));
   }
 }
 

@@ -9,9 +9,9 @@ const MODULE = "sdk/rules/engine/evmModule.ts";
 const OPTIONS = ["-O3", "--noAssert", "--runtime", "stub", "--use", "abort="];
 
 /**
- * Compiles the EVM that runs game rules to WebAssembly, and embeds it as base64 in a TypeScript module. This works with
- * any bundler and needs no file loading at run time. With `check`, nothing is written. Returns true if the module was
- * up to date.
+ * Compiles the EVM that runs game rules to WebAssembly, and embeds it as hex in a TypeScript module. This works with any
+ * bundler and needs no file loading at run time, and hex compresses better than base64. With `check`, nothing is
+ * written. Returns true if the module was up to date.
  */
 export function snapshotRulesEvm(check: boolean): boolean {
   const now = evmModule(compileRulesEvm());
@@ -52,7 +52,7 @@ function evmModule(binary: Buffer): string {
   return [
     "// Written by `npm run snapshot` from `assembly`.",
     "export const EVM_MODULE: string =",
-    `  "${binary.toString("base64")}";`,
+    `  "0x${binary.toString("hex")}";`,
     "",
   ].join("\n");
 }

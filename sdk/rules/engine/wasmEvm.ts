@@ -1,4 +1,4 @@
-import { decodeBase64 } from "ethers";
+import { getBytes } from "ethers";
 import { EVM_MODULE } from "./evmModule";
 import type { CallResult, RulesEvm } from "./rulesEvm";
 
@@ -35,7 +35,7 @@ export async function instantiate(
   api = (globalThis as { readonly WebAssembly?: WebAssemblyApi }).WebAssembly,
 ): Promise<unknown> {
   if (api === undefined) throw new Error("there is no WebAssembly");
-  const { instance } = await api.instantiate(decodeBase64(EVM_MODULE), {});
+  const { instance } = await api.instantiate(getBytes(EVM_MODULE), {});
   return instance.exports;
 }
 
