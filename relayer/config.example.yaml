@@ -200,7 +200,7 @@ chains:
 #     checkpointBytes: 256000000
 #     # Set this to true for one start to confirm that no other sequencer with this key is running. The sequencer asks
 #     # for it if its log is empty, copied or restored, or lacks a batch that its key has posted. It then continues from
-#     # the latest batch on chain, and keeps the transactions in its own log.
+#     # the latest batch on chain, and keeps the transactions in its own log. A process that becomes a standby ignores it.
 #     takeOver: false
 
 # Key that signs lane headers, signer rotations and batch certificates. Create it with `relayer keys new`. Without a

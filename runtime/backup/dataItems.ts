@@ -76,7 +76,7 @@ export const absentDatabase = (location: StoreLocation): readonly string[] =>
   "sqlite" in location && !existsSync(location.sqlite)
     ? [
         `The database ${location.sqlite} is not in the backup, because it did not exist. ` +
-          "If the program runs with DATABASE_URL, set that variable for the backup command too.",
+          "If the program runs with DATABASE_URL or a similar variable, set it for the backup command too.",
       ]
     : [];
 

@@ -36,6 +36,7 @@ export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy:
 export const SQLITE_FILES = {
   ...{ sequencer: "sequencer/store.sqlite", sponsor: "sponsor/store.sqlite", keeper: "keeper/store.sqlite" },
   ...{ indexer: "indexer/indexer.sqlite", nostr: "nostr/chat.sqlite", identity: "identity/identity.sqlite" },
+  ...{ bots: "bots/bots.sqlite", invitations: "web/invitations.sqlite", push: "push/push.sqlite" },
 } as const;
 
 const LOOPBACK = "127.0.0.1";
@@ -208,6 +209,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   const chains = chainsOf(file, folder);
   const storeAt = (key: string, url?: string) => (url === undefined ? undefined : { postgres: postgresUrl(key, url) });
   const shared = storeAt("postgres", file.postgres);
+  const storeOf = (name: keyof typeof SQLITE_FILES) => shared ?? { sqlite: join(directory, SQLITE_FILES[name]) };
   const place = (offset: number, given: { readonly host?: string; readonly port?: number | undefined }) => ({
     host: hostOn(layout, given.host),
     port: given.port ?? file.web.port + offset,
@@ -225,7 +227,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
     chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
     totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
-    store: shared ?? { sqlite: join(directory, SQLITE_FILES.indexer) },
+    store: storeOf("indexer"),
     directory: join(directory, "indexer"),
   };
   const sponsor = {
@@ -239,34 +241,24 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     restoreMarker: join(directory, "sponsor", RESTORE_MARKER),
     ...sponsorContracts(chains[0].deploymentFile),
   };
-  const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
-  const files = {
-    ...{ ...file.files, ...place(5, file.files), s3 },
-    ...{ ...behindWeb, directory: join(directory, "files") },
-  };
+  const files = { ...filesOf(file, folder, directory), ...place(5, file.files), ...behindWeb };
   const nostr = {
-    ...{ ...file.nostr, ...place(6, file.nostr), ...behindWeb, sequencer: sequencerUrl },
-    ...{ chainId: Number(chains[0].chainId), visitorRpc },
-    assets: chains[0].deploymentFile.contracts.GameAssets?.address as string,
-    keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
-    rollup: (sponsor.relayer.rollup as RollupConfig).address,
-    store: shared ?? { sqlite: join(directory, SQLITE_FILES.nostr) },
+    ...{ ...nostrOf(file, chains[0], folder, directory), ...place(6, file.nostr), ...behindWeb, visitorRpc },
+    ...{ sequencer: sequencerUrl, rollup: (sponsor.relayer.rollup as RollupConfig).address, store: storeOf("nostr") },
   };
   const identity = {
     ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
-    ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, SQLITE_FILES.identity) } },
+    ...{ chainId: nostr.chainId, store: storeOf("identity") },
   };
-  const invitations = shared ?? { sqlite: join(directory, "web/invitations.sqlite") };
   const push = {
-    invitations,
     ...{ ...place(11, file.push), ...behindWeb, origin: file.origin, sequencer: sequencerUrl, web: urlOf(file.web) },
-    store: shared ?? { sqlite: join(directory, "push/push.sqlite") },
+    ...{ store: storeOf("push"), invitations: storeOf("invitations") },
   };
   const web = {
     push: urlOf(push),
     ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: own !== undefined },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
-    ...{ bots: urlOf(place(10, file.bots)), store: invitations },
+    ...{ bots: urlOf(place(10, file.bots)), store: push.invitations },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...webOf(file, chains, folder), totalCallsPerSecond: sharedRpc.totalCallsPerSecond },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -275,7 +267,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
     ...{ visitorRpc, layout, push },
-    bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, shared),
+    bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, storeOf("bots")),
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
   };
@@ -332,12 +324,28 @@ function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
   };
 }
 
+/** Resolves the file service's settings that do not depend on the other services. */
+function filesOf({ files }: SiteFile, folder: string, directory: string) {
+  const s3 = files.s3 && { ...files.s3, secretFile: resolve(folder, files.s3.secretFile) };
+  return { ...files, s3, directory: join(directory, "files") };
+}
+
+/** Resolves the chat relay's settings that do not depend on the other services. */
+function nostrOf({ nostr }: SiteFile, home: SiteChain, folder: string, directory: string) {
+  return {
+    ...nostr,
+    chainId: Number(home.chainId),
+    assets: home.deploymentFile.contracts.GameAssets?.address as string,
+    keyFile: resolve(folder, nostr.keyFile ?? join(directory, "nostr/key-server.key")),
+  };
+}
+
 function botsOf(
   own: Pick<BotsConfig, "maxSeats" | "host" | "port" | "proxies" | "tokenSecretFile">,
   web: Listening & Pick<BotsConfig, "sequencer" | "sponsor" | "ownsSequencer">,
   { chainId, rollup }: { readonly chainId: number; readonly rollup: string },
   directory: string,
-  store: BotsConfig["store"] = { sqlite: join(directory, "bots/bots.sqlite") },
+  store: BotsConfig["store"],
 ): BotsConfig {
   const { sequencer, sponsor, ownsSequencer } = web;
   const [keyFile, venue] = [join(directory, "bots/bots.key"), { chainId: BigInt(chainId), rollup }];

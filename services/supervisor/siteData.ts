@@ -15,7 +15,7 @@ import { movedMarker } from "../../runtime/files/movedData";
 import { filesData } from "../files/filesData";
 import { indexerData } from "../indexer/indexerData";
 import { SITE_FILES, siteSchema, type SiteConfig } from "./siteConfig";
-import { siteMoves } from "./siteMoves";
+import { sharedStores, siteMoves } from "./siteMoves";
 
 /** Lists everything that a site stores. The paths come from the configuration that its services start with. */
 export function siteData(site: SiteConfig): readonly DataItem[] {
@@ -49,8 +49,8 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
   const notes = Object.entries({ "proxy.certificate": proxy.certificate, "web.appDirectory": web.appDirectory })
     .filter(([, path]) => path !== undefined)
     .map(([setting, path]) => `${setting}: ${path} is not in the backup. Install it again on a new machine.`);
-  const stores = [site.sponsor.relayer, site.indexer, site.nostr, site.identity, site.push].map(({ store }) => store);
-  notes.push(...stores.flatMap(absentDatabase));
+  for (const each of [site.sequencer, site.sponsor.relayer, ...sharedStores(site)])
+    if (each !== undefined) notes.push(...absentDatabase(each.store));
   return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
 }
 

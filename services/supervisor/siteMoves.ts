@@ -3,20 +3,39 @@ import { relayerMoves } from "../../relayer/app/relayerMoves";
 import { databaseMove, type MovedDatabase } from "../../runtime/move/databaseMove";
 import { moveFailed, type Move } from "../../runtime/move/moveToPostgres";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { BOTS_SCHEMA } from "../bots/botTables";
 import { IDENTITY_SCHEMA } from "../identity/records";
 import { indexerSchema } from "../indexer/indexerStore";
 import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
+import { PUSH_SCHEMA } from "../push/pushStore";
 import { SPONSOR_SCHEMA } from "../sponsor/sponsorTables";
+import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
 import { SQLITE_FILES, type SiteConfig } from "./siteConfig";
 
+interface SharedStore extends Pick<MovedDatabase, "schemas"> {
+  readonly store: StoreLocation;
+  /** The store's SQLite file in the site's directory. */
+  readonly file: string;
+}
+
+/** Lists the services' stores that the setting `postgres` puts into one database, except for the sponsor's. */
+export const sharedStores = ({ indexer, nostr, identity, bots, push }: SiteConfig): readonly SharedStore[] => [
+  { store: indexer.store, file: SQLITE_FILES.indexer, schemas: (kind) => [indexerSchema(kind)] },
+  { store: nostr.store, file: SQLITE_FILES.nostr, schemas: () => [NOSTR_SCHEMA] },
+  { store: identity.store, file: SQLITE_FILES.identity, schemas: () => [IDENTITY_SCHEMA] },
+  { store: bots.store, file: SQLITE_FILES.bots, schemas: () => [BOTS_SCHEMA] },
+  // The web server uses the same store.
+  { store: push.invitations, file: SQLITE_FILES.invitations, schemas: () => [INVITATIONS_SCHEMA] },
+  { store: push.store, file: SQLITE_FILES.push, schemas: () => [PUSH_SCHEMA] },
+];
+
 /** Lists the local data that PostgreSQL replaces in a site's configuration. */
-export function siteMoves({ directory, indexer, nostr, identity, sponsor, sequencer }: SiteConfig): readonly Move[] {
-  const move = (store: StoreLocation, file: string, schemas: MovedDatabase["schemas"]): readonly Move[] =>
-    "postgres" in store ? [databaseMove({ path: join(directory, file), ...store, schemas })] : [];
+export function siteMoves(site: SiteConfig): readonly Move[] {
+  const { directory, sponsor, sequencer } = site;
   return [
-    ...move(indexer.store, SQLITE_FILES.indexer, (kind) => [indexerSchema(kind)]),
-    ...move(nostr.store, SQLITE_FILES.nostr, () => [NOSTR_SCHEMA]),
-    ...move(identity.store, SQLITE_FILES.identity, () => [IDENTITY_SCHEMA]),
+    ...sharedStores(site).flatMap(({ store, file, schemas }) =>
+      "postgres" in store ? [databaseMove({ path: join(directory, file), ...store, schemas })] : [],
+    ),
     ...relayerMoves(sponsor.relayer, join(directory, SQLITE_FILES.sponsor), [SPONSOR_SCHEMA]),
     ...(sequencer === undefined ? [] : relayerMoves(sequencer, join(directory, SQLITE_FILES.sequencer))),
   ];

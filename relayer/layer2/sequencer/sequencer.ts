@@ -135,6 +135,7 @@ export class Sequencer {
     this.leadership = new Leadership(deps, options.pollMs, {
       lead: (session, failover, signal) => this.lead(session, failover, signal),
       isRecovered: () => this.recovered !== undefined,
+      failingMs: () => (this.recovered?.nextHeader ?? this.recovery).failingMs,
       interrupt: () => this.interrupt(),
     });
     this.searches = new SourceLimit(SEARCHES, deps.clock, ALL_SEARCHES);
@@ -235,14 +236,13 @@ export class Sequencer {
   }
 
   /**
-   * Stops serving clients and ends `run`, so that the process can stop. If a standby is ready, it can take over at once.
+   * Stops serving clients and ends `run`, so that the process can stop. If a standby stays ready, it takes over.
    * Otherwise, a leader first seals and posts everything that it has acknowledged, until `signal` aborts.
    */
   async drain(signal: AbortSignal): Promise<void> {
+    const isLast = await this.leadership.isLastToStop(signal).catch(() => false);
     const recovered = this.served();
-    if (recovered !== undefined && !(await this.leadership.hasStandby(signal).catch(() => true))) {
-      await this.postEverything(recovered, signal);
-    }
+    if (isLast && recovered !== undefined) await this.postEverything(recovered, signal);
     this.drained.abort();
     await orAborted(this.running, signal).catch(() => undefined);
   }

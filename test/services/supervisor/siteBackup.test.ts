@@ -25,6 +25,7 @@ import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
 import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
+import { siteMoves } from "../../../services/supervisor/siteMoves";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { failure } from "../../support/expectError";
@@ -208,8 +209,11 @@ describe("A site's backup", () => {
   it("reports absent databases, because the site may run with a DATABASE_URL that the command lacks", async () => {
     const site = await newSite("http://127.0.0.1:1");
     const hints = (config: SiteConfig) => siteBackupPlan(config).notes.filter((note) => note.includes("DATABASE_URL"));
-    expect(hints(site)).to.have.lengthOf(4);
-    expect(hints(loadSiteConfig(site.path, { DATABASE_URL: "postgres://site@db/site" }))).to.deep.equal([]);
+    const env = { DATABASE_URL: "postgres://site@db/site", SEQUENCER_DATABASE_URL: "postgres://sequencer@db/log" };
+    const onPostgres = loadSiteConfig(site.path, env);
+    const replaced = siteMoves(onPostgres).filter(({ path }) => path.endsWith(".sqlite"));
+    expect(hints(site)).to.have.lengthOf(replaced.length);
+    expect(hints(onPostgres)).to.deep.equal([]);
   });
 
   it("is refused for PostgreSQL and S3, with one command for each", async () => {

@@ -1,27 +1,33 @@
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { expect } from "chai";
 import { sql } from "kysely";
 import { failoverChecks } from "../../../relayer/app/checks/failoverCheck";
+import { QUEUE_FILE } from "../../../services/indexer/indexerConfig";
+import { REPLICA_FILES } from "../../../relayer/layer2/replica/replicaDatabase";
 import { lockDirectory } from "../../../relayer/layer2/sequencer/storage/directoryLock";
 import { logScope } from "../../../relayer/layer2/sequencer/storage/logPort";
 import { LOANS, readManifest } from "../../../relayer/layer2/sequencer/storage/logManifest";
 import { WriteAheadLog } from "../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { Store } from "../../../relayer/store/store";
+import { RESTORE_MARKER } from "../../../runtime/backup/restoreMarker";
 import { movedMarker } from "../../../runtime/files/movedData";
 import { moveToPostgres } from "../../../runtime/move/moveToPostgres";
 import { migrate } from "../../../runtime/sql/migrate";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { openSqlite } from "../../../runtime/sql/sqlite";
+import { BOTS_SCHEMA } from "../../../services/bots/botTables";
 import { IDENTITY_SCHEMA } from "../../../services/identity/records";
 import { indexerSchema } from "../../../services/indexer/indexerStore";
 import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
+import { PUSH_SCHEMA } from "../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
-import type { SiteConfig } from "../../../services/supervisor/siteConfig";
+import { SITE_FILES, SQLITE_FILES, type SiteConfig } from "../../../services/supervisor/siteConfig";
 import { siteData } from "../../../services/supervisor/siteData";
 import { databaseWarnings, machineFindings } from "../../../services/supervisor/siteFindings";
 import { planSiteMove } from "../../../services/supervisor/siteMoves";
+import { INVITATIONS_SCHEMA } from "../../../services/web/invitations/invitationStore";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { codeOf } from "../../support/expectError";
 import { accountOf } from "../../support/localAccounts";
@@ -34,12 +40,33 @@ const CONTRACTS = ["Rollup", "RollupVault", "ValidatorRegistry", "GameAssets", "
 const ORDERS = 450;
 const ORDER_ROWS = Array.from({ length: ORDERS }, (_, id) => `('order', '${id}', '{"名":"''${id}"}')`).join();
 
+/** The SQLite databases that stay on their machine. Every other one has to be moved. */
+const LOCAL = [SITE_FILES.launch, SQLITE_FILES.keeper, `indexer/${REPLICA_FILES.state}`, `indexer/${QUEUE_FILE}`];
+
 /** For each service, its store, the statements that fill it, and a query that returns what must survive. */
 const DATA = [
   [
     (site) => site.indexer,
     [`insert into indexer_entities values ${ORDER_ROWS}`],
     "select * from indexer_entities order by id",
+  ],
+  [
+    (site) => site.indexer,
+    ["insert into indexer_pages values (1, 'a', x'00ff5c80'), (2, 'b', x''), (3, 'c', null)"],
+    "select * from indexer_pages order by id",
+  ],
+  [(site) => site.indexer, ["insert into indexer_replays values ('1', x'c328007b')"], "select * from indexer_replays"],
+  [
+    (site) => site.indexer,
+    ["insert into indexer_terms values (-9223372036854775807, 1), (9223372036854775807, 1), (9007199254740993, 2)"],
+    "select * from indexer_terms order by term",
+  ],
+  [(site) => site.bots, ["insert into bot_keys values (1, '0xb07')"], "select * from bot_keys"],
+  [(site) => site.push, ["insert into push_keys values (1, 'public', 'private')"], "select * from push_keys"],
+  [
+    (site) => ({ store: site.web.store! }),
+    ["insert into invitations values ('id', '0xada', '{}', 'en', '', 0, 'open', '', '', 9, 1, 1, '', 0)"],
+    "select * from invitations",
   ],
   [(site) => site.nostr, ["update nostr_count set number = 9007199254740993"], "select * from nostr_count"],
   [(site) => site.identity, ["insert into identity_secrets values (1, 'secret')"], "select * from identity_secrets"],
@@ -69,9 +96,13 @@ describe("Moving a site to PostgreSQL", () => {
   let template: SiteConfig;
   let [databases, deployment] = [0, ""];
 
-  function configured(folder: string, postgres?: string, ofSequencer?: string): SiteConfig {
+  function configured(folder: string, postgres?: string, ofSequencer?: string, takeOver = false): SiteConfig {
     const sender = (index: number) => ({ privateKey: accountOf(index).privateKey });
-    const services = { sponsor: { sender: sender(2) }, sequencer: { sender: sender(1), postgres: ofSequencer } };
+    const services = {
+      sponsor: { sender: sender(2) },
+      keeper: { sender: sender(3) },
+      sequencer: { sender: sender(1), postgres: ofSequencer, takeOver },
+    };
     return siteOf({ chains: [hardhatChain(deployment, "http://127.0.0.1:1")], postgres, ...services }, folder);
   }
 
@@ -81,7 +112,7 @@ describe("Moving a site to PostgreSQL", () => {
     const urls = [await server.createDatabase(`site${++databases}`), await server.createDatabase(`log${databases}`)];
     const [onFiles, onPostgres] = [configured(folder), configured(folder, ...urls)];
     cpSync(template.directory, onFiles.directory, { recursive: true });
-    return { folder, onFiles, onPostgres, paths: planSiteMove(onPostgres).map(({ path }) => path) };
+    return { folder, urls, onFiles, onPostgres, paths: planSiteMove(onPostgres).map(({ path }) => path) };
   }
 
   before(async () => {
@@ -89,12 +120,15 @@ describe("Moving a site to PostgreSQL", () => {
     const addresses = CONTRACTS.map((name, at) => [name, `0x${`${at + 1}`.repeat(40)}`] as const);
     deployment = writeDeploymentFile(31_337, Object.fromEntries(addresses));
     template = configured(temporaryFolder("site-"));
-    const { indexer, nostr, identity, sponsor, sequencer, chains, rollup } = template;
+    const { indexer, nostr, identity, sponsor, sequencer, bots, push, chains, rollup } = template;
     for (const { store } of [sponsor.relayer, sequencer!]) await (await Store.open(store)).close();
     await using(indexer.store, (engine) => migrate(engine, indexerSchema("sqlite")));
     await using(nostr.store, (engine) => migrate(engine, NOSTR_SCHEMA));
     await using(identity.store, (engine) => migrate(engine, IDENTITY_SCHEMA));
     await using(sponsor.relayer.store, (engine) => migrate(engine, SPONSOR_SCHEMA));
+    await using(bots.store, (engine) => migrate(engine, BOTS_SCHEMA));
+    await using(push.store, (engine) => migrate(engine, PUSH_SCHEMA));
+    await using(push.invitations, (engine) => migrate(engine, INVITATIONS_SCHEMA));
     for (const [of, statements] of DATA) for (const statement of statements) await query(of(template).store, statement);
     const directory = logOf(template);
     mkdirSync(join(directory, LOANS), { recursive: true });
@@ -116,6 +150,26 @@ describe("Moving a site to PostgreSQL", () => {
     expect(replaced.filter((path) => !path.startsWith(logOf(onFiles)))).to.have.members(paths.slice(0, -1));
   });
 
+  it("moves every SQLite database that is not declared local", async () => {
+    const { onFiles, paths } = await stoppedSite();
+    const databases = siteData(onFiles).flatMap((item) => ("path" in item && /^(.*)-wal$/.exec(item.path)?.[1]) || []);
+    const left = databases.filter((path) => !paths.includes(path));
+    expect(left.map((path) => relative(onFiles.directory, path))).to.have.members(LOCAL);
+  });
+
+  it("moves a restored or copied log only if the operator confirms a takeover [SEQ-3]", async () => {
+    for (const [file, text] of [
+      [RESTORE_MARKER, ""],
+      ["identity", "1 1"],
+    ] as const) {
+      const { folder, urls, onPostgres, paths } = await stoppedSite();
+      writeFileSync(join(logOf(onPostgres), file), text);
+      expect(await codeOf(move(onPostgres))).to.equal("TAKEOVER_REQUIRED");
+      expect(paths.map(movedMarker).some(existsSync)).to.equal(false);
+      await move(configured(folder, urls[0], urls[1], true));
+    }
+  });
+
   it("copies all data, and then lets only the new configuration start", async () => {
     const { onFiles, onPostgres, paths } = await stoppedSite();
     const isMoved = async () => (await machineFindings(onPostgres)).find(({ check }) => check.includes("moved"))?.ok;
@@ -134,6 +188,10 @@ describe("Moving a site to PostgreSQL", () => {
     for (const path of paths.slice(1)) rmSync(movedMarker(path));
     await move(onPostgres);
     expect(paths.map(movedMarker).every(existsSync)).to.equal(true);
+    // An import that was interrupted after it had marked the directory needs no confirmation either.
+    rmSync(movedMarker(paths.at(-1)!));
+    await query(onPostgres.sequencer!.store, "truncate sequencer_checkpoints, sequencer_frames");
+    await move(onPostgres);
     await query(onPostgres.nostr.store, "update nostr_count set number = 1");
     await move(onPostgres);
     expect(await query(onPostgres.nostr.store, "select number from nostr_count")).to.deep.equal([{ number: 1n }]);

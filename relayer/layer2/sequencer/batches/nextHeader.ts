@@ -40,7 +40,8 @@ export function parentOf({ open, sealed, consumed }: Engine, sealedTime: bigint)
  */
 export class NextHeader {
   private last: { readonly parent: Parent; readonly header: BatchHeader; readonly readAt: number } | undefined;
-  private hasFailed = false;
+  /** When the first of the consecutive failed reads ended. It is undefined if the latest read succeeded. */
+  private failedAt: number | undefined;
 
   constructor(
     private readonly queue: QueueSource,
@@ -49,7 +50,12 @@ export class NextHeader {
 
   /** True if the latest attempt to read layer 1 failed, and the cached header is too old to open a batch with. */
   get isUnavailable(): boolean {
-    return this.hasFailed && this.clock.monotonic() - (this.last?.readAt ?? -Infinity) >= FRESH_MS;
+    return this.failedAt !== undefined && this.clock.monotonic() - (this.last?.readAt ?? -Infinity) >= FRESH_MS;
+  }
+
+  /** Time for which every attempt to read a header has failed. */
+  get failingMs(): number {
+    return this.failedAt === undefined ? 0 : this.clock.monotonic() - this.failedAt;
   }
 
   /** Builds and caches a header from the current layer 1 state, with at most `max` L1 queue entries. */
@@ -58,10 +64,10 @@ export class NextHeader {
       const view = await this.queue.queue(parent.queue, max + 1, signal);
       const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
       const header = await headerFor(parent, view, max, halt, this.clock.now());
-      [this.last, this.hasFailed] = [{ parent, header, readAt: this.clock.monotonic() }, false];
+      [this.last, this.failedAt] = [{ parent, header, readAt: this.clock.monotonic() }, undefined];
       return header;
     } catch (error) {
-      this.hasFailed = !signal.aborted;
+      this.failedAt = signal.aborted ? undefined : (this.failedAt ?? this.clock.monotonic());
       throw error;
     }
   }

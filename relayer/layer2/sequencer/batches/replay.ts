@@ -92,6 +92,16 @@ export class Replay {
     while ((this.batches[0]?.sealed.header.number ?? number) < number) this.batches.shift();
   }
 
+  /** Returns true if the replay still has every sealed batch after `number`. */
+  hasAllAfter(number: bigint): boolean {
+    return (this.batches[0]?.sealed.header.number ?? this.engine.sealed + 1n) <= number + 1n;
+  }
+
+  /** Throws LOG_DIVERGED if a batch has given another result. */
+  requireAgreement(): void {
+    if (this.hasDiverged) throw diverged(this.engine.sealed + 1n);
+  }
+
   /** Replays one record of a section. Throws LOG_DIVERGED if a batch gives another result and may not be rebuilt. */
   async take(section: LogSection, at: number, record: LogRecord): Promise<void> {
     const { engine, deps } = this;
@@ -128,7 +138,7 @@ export class Replay {
    */
   finish(head: { readonly number: bigint; readonly now: bigint }): Rebuild | undefined {
     const { engine, batches, rest } = this;
-    if (this.hasDiverged && engine.sealed < head.number) throw diverged(engine.sealed + 1n);
+    if (engine.sealed < head.number) this.requireAgreement();
     const isStale = ({ number, time }: BatchHeader): boolean => number > head.number && time + STALE_SECONDS < head.now;
     const first = batches.findIndex(({ sealed }) => isStale(sealed.header));
     const undone = first === -1 ? [] : batches.splice(first);

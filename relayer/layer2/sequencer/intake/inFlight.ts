@@ -4,6 +4,9 @@ const INTERRUPTED =
   "The sequencer stopped before it could confirm this request, which may or may not have taken effect. Send the same " +
   "request again.";
 
+/** Creates the error that makes a client send its request again, which then reaches the next leader. */
+export const interrupted = (): HttpError => new HttpError(503, "BUSY", INTERRUPTED);
+
 /** The requests that wait for a write to the log. */
 export class InFlight {
   private readonly waiting = new Set<(error: HttpError) => void>();
@@ -18,7 +21,7 @@ export class InFlight {
 
   /** Ends all requests without a result. Reporting them as rejected would be wrong, because they may be in the log. */
   interrupt(): void {
-    const error = new HttpError(503, "BUSY", INTERRUPTED);
+    const error = interrupted();
     for (const reject of this.waiting) reject(error);
     this.waiting.clear();
   }

@@ -15,7 +15,7 @@ import { priorityOf, type Payer, type Payment, type Quotas } from "../quotas/quo
 import { reservedEveryMs, type Applicant, type Reservations } from "../quotas/reservations";
 import type { Shares } from "../quotas/shares";
 import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
-import type { InFlight } from "./inFlight";
+import { interrupted, type InFlight } from "./inFlight";
 import type { Mempool, Waiting } from "./mempool";
 import { rejected, type RejectedTransaction } from "../rejections";
 import { isSeat, type Source, type SourceLimit } from "../quotas/source";
@@ -147,8 +147,14 @@ export class Intake {
    */
   submit(address: string, transactions: readonly Uint8Array[], id = address): Promise<readonly SubmissionResult[]> {
     const source = { id, address };
-    const results = async (): Promise<readonly SubmissionResult[]> =>
-      Promise.all(isSeat(id) ? this.enterSeated(source, transactions) : await this.enter(source, transactions));
+    const results = async (): Promise<readonly SubmissionResult[]> => {
+      const entered = isSeat(id) ? this.enterSeated(source, transactions) : await this.enter(source, transactions);
+      const all = await Promise.all(entered);
+      // A rejection is final for the client, although the next leader would accept the transaction.
+      const isBusy = all.some((result) => "rejected" in result && result.rejected.code === "BUSY");
+      if (isBusy && this.deps.pending() === undefined) throw interrupted();
+      return all;
+    };
     return this.deps.inFlight.track(results());
   }
 

@@ -5,6 +5,8 @@ import { Failover, type FailoverDeps } from "./failover";
 
 /** Shortest time between two reports of a role that has not changed. */
 const REPORT_MS = 500;
+/** Time that a stopping leader gives a standby to withdraw, in case both were told to stop at once. */
+const WITHDRAW_MS = 1_000;
 
 /** What `Leadership` needs from the sequencer. */
 export interface Leader {
@@ -12,6 +14,8 @@ export interface Leader {
   lead(session: LogSession, failover: Failover, signal: AbortSignal): Promise<void>;
   /** Returns true while the recovered state exists. */
   isRecovered(): boolean;
+  /** Returns the time for which the recovery, or the opening of a batch, has been failing to read layer 1. */
+  failingMs(): number;
   /** Called when the lease has lapsed or the session has ended, so that the outcome of pending writes is unknown. */
   interrupt(): void;
 }
@@ -44,9 +48,21 @@ export class Leadership {
     return { role: isLeader ? "leader" : "recovering", term: term ?? 0, isReady: isLeader, lagSeconds: 0 };
   }
 
-  /** Resolves to true if a standby is ready to take over. */
-  async hasStandby(signal: AbortSignal): Promise<boolean> {
-    return this.current !== undefined && orAborted(this.current.session.hasStandby(), signal);
+  /**
+   * Call this when the process is told to stop. Resolves to true if it holds the lease and no standby will continue its
+   * work. A leader keeps serving meanwhile. A standby gets false at once, so that it withdraws without delay.
+   */
+  async isLastToStop(signal: AbortSignal): Promise<boolean> {
+    const { clock, logs } = this.deps;
+    const session = this.current?.session;
+    if (session?.isCurrent !== true) return false;
+    if (await orAborted(session.hasStandby(), signal)) {
+      await clock.sleep(WITHDRAW_MS, signal);
+      if (await orAborted(session.hasStandby(), signal)) return false;
+    }
+    // The previous leader may have stopped just now, and left its open batch to this process.
+    while (logs.isShared && session.isCurrent && !this.leader.isRecovered()) await clock.sleep(this.pollMs, signal);
+    return true;
   }
 
   /** Emits the role if it has changed, or if it was last emitted some time ago. */
@@ -67,7 +83,8 @@ export class Leadership {
     this.current = { session, failover };
     const watched = new AbortController();
     const until = AbortSignal.any([signal, session.ended, watched.signal]);
-    const watching = deps.logs.isShared ? failover.watch(() => this.report(), until) : undefined;
+    const [onTick, failingMs] = [() => this.report(), () => leader.failingMs()];
+    const watching = deps.logs.isShared ? failover.watch(onTick, failingMs, until) : undefined;
     watching?.catch((error: unknown) => watched.abort(error));
     try {
       await leader.lead(session, failover, until);

@@ -11,7 +11,7 @@ import type { Clock } from "../../../../runtime/ports";
 import type { KnownSigners } from "../../signatures/knownSigners";
 import { Assembler, type Prepared } from "../batches/assembler";
 import { NextHeader, parentOf } from "../batches/nextHeader";
-import { Batcher, notFinal } from "../batches/batcher";
+import { Batcher, RebaseNeeded, notFinal } from "../batches/batcher";
 import { Engine, type RulesPort, type SealedBatch } from "../execution/engine";
 import type { EmitSequencer } from "../sequencerEvents";
 import { decodeRecord, encodeRecord } from "../storage/logRecord";
@@ -26,7 +26,7 @@ import { decodeState, encodeState, type StoredState } from "../storage/stateFile
 import { placeAgain } from "../batches/freeLeaves";
 import { WorkBudget } from "../batches/workBudget";
 import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
-import type { Failover } from "./failover";
+import { lastingBatch, type Failover } from "./failover";
 import { Indexes, type PendingIndexes } from "./indexes";
 import { postedElsewhere, takeOverRequired } from "./takeOverErrors";
 
@@ -60,7 +60,10 @@ export interface RecoveredState extends PendingIndexes {
 export interface RecoveryOptions {
   readonly limits: BatchLimits;
   readonly work: RateLimitParams;
-  /** The operator's confirmation that no other sequencer with this key is running. It counts for one recovery. */
+  /**
+   * The operator's confirmation that no other sequencer with this key is running. It counts until this process has
+   * recovered once, or has found another one holding the lease.
+   */
   readonly takeOver: boolean;
   /** Interval at which L1 is polled. */
   readonly pollMs: number;
@@ -93,7 +96,7 @@ interface Restored {
 /** The parts of one attempt to recover. */
 interface Attempt {
   readonly session: LogSession;
-  readonly failover: Pick<Failover, "follows" | "settled">;
+  readonly failover: Pick<Failover, "follows" | "settled" | "hasDiverged">;
   readonly signal: AbortSignal;
   /** True once the recovery has relied on the operator's confirmation. */
   isTakeOver: boolean;
@@ -106,6 +109,11 @@ interface Attempt {
  * a batch, it restores the state from L1 instead.
  */
 export class Recovery {
+  /**
+   * Time from the first to the latest failure of the step that is being repeated. It is 0 for a recovery that is merely
+   * slow, which no other process could finish sooner.
+   */
+  failingMs = 0;
   private isConfirmed: boolean;
 
   constructor(
@@ -134,6 +142,8 @@ export class Recovery {
       const { replay, indexes } = await this.replayLog(log, attempt);
       // A standby may have replayed for days, so everything about layer 1 is read again.
       const { head, foreign } = await this.insist(() => this.compareWithLayer1(replay, signal), signal);
+      // The next session replays from a checkpoint that precedes the rollback.
+      if (!replay.hasAllAfter(head.number)) throw new RebaseNeeded("final batches were rolled back");
       const budget = new WorkBudget(this.options.work, await this.insist(() => chain.work(signal), signal));
       const restored =
         foreign === undefined
@@ -153,17 +163,26 @@ export class Recovery {
 
   /** Opens the log. If there is none, the process that becomes the leader creates it from the state on layer 1. */
   private async openLog(attempt: Attempt): Promise<SequencerLog> {
-    const { session, failover, signal } = attempt;
+    const { session, signal } = attempt;
     const { chain } = this.deps;
     do {
       const log = await session.open();
       if (log !== undefined) return log;
-    } while (await failover.follows(signal));
+    } while (await this.follows(attempt));
     const state = await this.insist(async () => this.stateAt(await chain.head(signal), signal), signal);
     // A sequencer that is running posts at least one batch in every challenge window, and has a log.
     const hasPosted = state.number > 0n && state.posters.has(hexlify(chain.poster));
     if (hasPosted) this.requireConfirmation(attempt, takeOverRequired("empty"));
     return (await session.create(state.number, encodeState(state)))([]);
+  }
+
+  /** See `Failover.follows`. Another lease holder disproves the operator's confirmation, which then no longer counts. */
+  private follows({ failover, signal }: Attempt, replay?: Replay): Promise<boolean> {
+    const onRefused = (): void => {
+      this.isConfirmed = false;
+      replay?.requireAgreement();
+    };
+    return failover.follows(onRefused, signal);
   }
 
   /** Replays the log from a checkpoint, until this process is the leader and has reached the end. */
@@ -183,18 +202,21 @@ export class Recovery {
       crypto: signers,
       insist: (step) => this.insist(step, signal),
       // A standby that disagrees with the leader must never replace the leader's results with its own.
-      mayRebuild: (batch) => batch > head.number && (isAlone || this.isConfirmed),
+      mayRebuild: (batch) => {
+        failover.hasDiverged = true;
+        return batch > head.number && (isAlone || this.isConfirmed);
+      },
       executed: (prepared, execution, nonce) => {
         attempt.transactions += 1;
         receipts.put(receiptOf(prepared, execution, nonce));
       },
       dropped: (prepared, result) => this.drop(prepared, LEDGER_REJECTIONS[result]),
     });
-    const slices = new TimeSlices();
-    for await (const section of log.read(checkpoint, () => failover.follows(signal))) {
+    const [slices, lasting] = [new TimeSlices(), lastingBatch(head, settled)];
+    for await (const section of log.read(checkpoint, () => this.follows(attempt, replay))) {
       for (const [at, bytes] of section.records.entries()) {
         await replay.take(section, at, decodeRecord(bytes));
-        replay.forget(failover.settled > settled.number ? failover.settled : settled.number);
+        replay.forget(failover.settled > lasting ? failover.settled : lasting);
         await slices.next();
         signal.throwIfAborted();
       }
@@ -335,9 +357,13 @@ export class Recovery {
   /** Repeats a step that needs layer 1. Giving up would discard a replay that can have taken minutes. */
   private insist<Value>(step: () => Promise<Value>, signal: AbortSignal): Promise<Value> {
     const { clock, emit } = this.deps;
-    const onError = (error: unknown, retryInMs: number): void =>
+    let failedAt: number | undefined;
+    const onError = (error: unknown, retryInMs: number): void => {
+      failedAt ??= clock.monotonic();
+      this.failingMs = clock.monotonic() - failedAt;
       emit({ kind: "failed", part: "sequencer", error, retryInMs });
-    return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal);
+    };
+    return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal).finally(() => (this.failingMs = 0));
   }
 
   private drop(prepared: Prepared, code: Parameters<typeof rejected>[0]): void {

@@ -11,13 +11,15 @@ import { syncFolder } from "../../../../sdk/store/syncFolder";
 
 /** The file that records its own inode number and creation time. A copy of it gets new ones. */
 const IDENTITY = "identity";
+/** The empty file that an import into PostgreSQL leaves behind. */
+const IMPORTED = "imported";
 
 async function identityOf(path: string): Promise<readonly string[]> {
   const { ino, birthtimeNs } = await stat(path, { bigint: true });
   return [`${ino}`, `${birthtimeNs}`];
 }
 
-/** Returns true if a sequencer's directory was restored, copied or marked as a copy since it was last adopted. */
+/** Returns true if a sequencer's directory was restored or copied since it was last adopted. */
 export async function isCopiedDirectory(directory: string): Promise<boolean> {
   if ((await unlessMissing(readFile(join(directory, RESTORE_MARKER), "utf8"))) === "") return true;
   const path = join(directory, IDENTITY);
@@ -26,9 +28,14 @@ export async function isCopiedDirectory(directory: string): Promise<boolean> {
   return recorded !== undefined && (await identityOf(path)).every((value, at) => value !== recorded[at]);
 }
 
-/** Marks a directory as a copy, because its log continues elsewhere. */
-export async function markAsCopy(directory: string): Promise<void> {
-  await writeFile(join(directory, RESTORE_MARKER), "", { flush: true });
+/** Returns true if a directory's log may continue in PostgreSQL. */
+export async function isImportedDirectory(directory: string): Promise<boolean> {
+  return (await unlessMissing(stat(join(directory, IMPORTED)))) !== undefined;
+}
+
+/** Marks a directory as imported. It is still the original, so an interrupted import needs no confirmation to repeat. */
+export async function markAsImported(directory: string): Promise<void> {
+  await writeFile(join(directory, IMPORTED), "", { flush: true });
   await syncFolder(directory);
 }
 
@@ -38,6 +45,6 @@ export async function adoptDirectory(directory: string): Promise<void> {
   await writeFile(temporary, "");
   await writeFile(temporary, (await identityOf(temporary)).join(" "), { flush: true });
   await rename(temporary, join(directory, IDENTITY));
-  await rm(join(directory, RESTORE_MARKER), { force: true });
+  for (const marker of [RESTORE_MARKER, IMPORTED]) await rm(join(directory, marker), { force: true });
   await syncFolder(directory);
 }

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { FileLock } from "../../../../runtime/files/fileLock";
-import { adoptDirectory, isCopiedDirectory } from "./directoryIdentity";
+import { adoptDirectory, isCopiedDirectory, isImportedDirectory } from "./directoryIdentity";
 import { lockDirectory } from "./directoryLock";
 import { loanFiles } from "./loanFiles";
 import { LOANS, readManifest } from "./logManifest";
@@ -28,7 +28,7 @@ export class FileLogStore implements LogStore {
       term: 0,
       isCurrent: true,
       ended: new AbortController().signal,
-      isCopy: await isCopiedDirectory(directory),
+      isCopy: (await isCopiedDirectory(directory)) || (await isImportedDirectory(directory)),
       loans: loanFiles(join(directory, LOANS)),
       open: () => WriteAheadLog.open(directory, scope),
       create: (batch, state) => WriteAheadLog.create(directory, scope, batch, state),

@@ -16,8 +16,9 @@ const { signal } = new AbortController();
 /** Plans the move of a sequencer's log and quota delegations. Returns undefined if no database is configured for them. */
 export function logMove({ chainId, address, sequencer }: RollupConfig): Move | undefined {
   if (sequencer?.postgres === undefined) return undefined;
-  const { directory, postgres } = sequencer;
-  const [path, log] = [join(directory, MANIFEST), { directory, postgres, scope: logScope(chainId, address) }];
+  const { directory, postgres, takeOver } = sequencer;
+  const path = join(directory, MANIFEST);
+  const log = { directory, postgres, takeOver, scope: logScope(chainId, address) };
   const lock: Move["lock"] = () => {
     let held = lockDirectory(directory);
     return {

@@ -58,7 +58,7 @@ export class SessionEnded extends Error {
    * @param reason One of these:
    * - `deposed`: another process has taken the lease.
    * - `frames_lost`: the database no longer has a frame that it had confirmed.
-   * - `layer1`: the leader cannot read layer 1, and a standby can.
+   * - `layer1`: the lease holder cannot read what it needs from layer 1, and a standby is ready.
    * - `replaced`: the leader has rewritten or pruned the part of the log that this standby was reading.
    * - `closed`: the process is stopping, or has closed the session.
    */
@@ -83,8 +83,11 @@ export interface LogSession {
   open(): Promise<SequencerLog | undefined>;
   /** Stores the state after `batch` as the start of a log that will replace the present one. Only the leader may. */
   create(batch: bigint, state: Iterable<Uint8Array>): Promise<FinishLog>;
-  /** Announces that this process is ready to lead, and takes the lease if it is free. Resolves to true if it leads. */
-  acquire(): Promise<boolean>;
+  /**
+   * Takes the lease if it is free. Resolves to true if this process leads, and to false if another one holds the lease.
+   * @param isReady Whether to announce that a leader can hand over to this process. The default is true.
+   */
+  acquire(isReady?: boolean): Promise<boolean>;
   /** Resolves to true if another process has recently announced that it is ready to lead. */
   hasStandby(): Promise<boolean>;
   /** Records that the log no longer counts as a copy. */

@@ -1,6 +1,6 @@
 import { RelayerError } from "../../../../../runtime/errors";
 import { systemClock } from "../../../../../runtime/systemClock";
-import { markAsCopy } from "../directoryIdentity";
+import { isCopiedDirectory, markAsImported } from "../directoryIdentity";
 import { FileLogStore } from "../fileLogStore";
 import type { LogListener } from "../logPort";
 import { PostgresLogStore } from "./postgresLogStore";
@@ -15,6 +15,8 @@ export interface LogImport {
   readonly postgres: string;
   /** Identifies the rollup (see `logScope`). */
   readonly scope: string;
+  /** The operator's confirmation that no other sequencer with this key is running. */
+  readonly takeOver: boolean;
 }
 
 /**
@@ -24,10 +26,11 @@ export interface LogImport {
  * its files, but a sequencer that is started with them afterwards needs `takeOver`.
  * @returns The numbers of checkpoints, log records and quota delegations that were copied.
  * @throws LOG_LOCKED if a sequencer is using the directory or the database, CONFIG_INVALID if the directory has no log
- *   or the database already has one, and STORE_UNAVAILABLE if the database keeps failing.
+ *   or the database already has one, TAKEOVER_REQUIRED if the directory was restored or copied and `takeOver` is
+ *   false, and STORE_UNAVAILABLE if the database keeps failing.
  */
 export async function importFileLog(
-  { directory, postgres, scope }: LogImport,
+  { directory, postgres, scope, takeOver }: LogImport,
   signal: AbortSignal,
 ): Promise<{ readonly checkpoints: number; readonly records: number; readonly loans: number }> {
   const [files, database] = [new FileLogStore(directory, scope), new PostgresLogStore(postgres, scope, systemClock)];
@@ -37,6 +40,8 @@ export async function importFileLog(
     const log = await source.open();
     if (log === undefined) throw new RelayerError("CONFIG_INVALID", `There is no sequencer log in ${directory}.`);
     cleanups.unshift(() => log.close());
+    // A log in PostgreSQL never counts as a copy, so this is the last point at which the operator can be asked.
+    if (!takeOver && (await isCopiedDirectory(directory))) throw unconfirmedCopy(directory);
     const target = await database.begin(givingUp(), signal);
     cleanups.unshift(() => target.close());
     const isLeader = (await target.open()) === undefined && (await target.acquire());
@@ -47,7 +52,7 @@ export async function importFileLog(
     if (!isLeader) {
       throw new RelayerError("LOG_LOCKED", "Another process is using the database. Stop it, and wait five seconds.");
     }
-    await markAsCopy(directory);
+    await markAsImported(directory);
     const loans = await source.loans.all();
     for (const leftover of await target.loans.all()) await target.loans.remove(leftover);
     for (const loan of loans) await target.loans.put(loan);
@@ -56,6 +61,13 @@ export async function importFileLog(
     for (const cleanup of cleanups) await cleanup();
   }
 }
+
+const unconfirmedCopy = (directory: string): RelayerError =>
+  new RelayerError(
+    "TAKEOVER_REQUIRED",
+    `${directory} was restored from a backup or copied, so another sequencer may be running with the original. Stop ` +
+      "any other sequencer with this key, set takeOver: true in the sequencer's settings, and run this command again.",
+  );
 
 /** A listener that ends the repetition of statements, because a command must not wait forever as a sequencer does. */
 export function givingUp(): LogListener {

@@ -34,7 +34,7 @@ export class Lease {
   /** When the last successful renewal was sent, by both clocks. The monotonic one stops in a suspended machine. */
   private renewed = { monotonic: -Infinity, now: -Infinity };
   private hasLapsed = false;
-  private announcedAt = -Infinity;
+  private askedAt = -Infinity;
 
   /** @param stopping Aborts when the process stops. A leader can then finish its writes until its lease lapses. */
   constructor(
@@ -75,13 +75,13 @@ export class Lease {
   }
 
   /** See `LogSession.acquire`. */
-  async acquire(): Promise<boolean> {
+  async acquire(isReady: boolean): Promise<boolean> {
     if (this.term !== undefined) return true;
     const { clock } = this.deps;
-    if (clock.monotonic() - this.announcedAt >= RENEW_MS) {
-      this.announcedAt = clock.monotonic();
+    if (clock.monotonic() - this.askedAt >= RENEW_MS) {
+      this.askedAt = clock.monotonic();
       await this.query(LEASE.add);
-      await this.query(LEASE.announce, this.holder);
+      if (isReady) await this.query(LEASE.announce, this.holder);
     }
     if (!(await this.extend(LEASE.take))) return false;
     // Both loops end by rejecting when the session ends.
@@ -104,7 +104,7 @@ export class Lease {
   async release(): Promise<void> {
     const { database, scope, listener } = this.deps;
     this.end("closed");
-    if (this.announcedAt === -Infinity) return;
+    if (this.askedAt === -Infinity) return;
     await within(RELEASE_MS, new AbortController().signal, (signal) =>
       database.query(LEASE.release, [scope, this.holder], listener.failed, signal),
     ).catch(() => undefined);

@@ -79,8 +79,8 @@ class PostgresSession implements LogSession {
     return this.log.create(batch, state);
   }
 
-  acquire(): Promise<boolean> {
-    return this.lease.acquire();
+  acquire(isReady = true): Promise<boolean> {
+    return this.lease.acquire(isReady);
   }
 
   hasStandby(): Promise<boolean> {

@@ -88,21 +88,22 @@ describe("sequencers that share a log", () => {
   });
   afterEach(() => Promise.allSettled(started.map((each) => each.stop())));
 
-  /** Starts a sequencer with its own clock for the lease, and its own view of layer 1, which `outage` can cut off. */
+  /** Starts a sequencer with its own clock for the lease, and its own view of layer 1, whose methods can fail. */
   async function node(options: StartOptions = {}) {
     const [leaseClock, clock, outage] = [new PausableClock(), new PausableClock(), { isOn: false }];
+    const failing = new Set<string | symbol>();
     const unavailable = () => Promise.reject(retriableError("no endpoint responds"));
     const view = new Proxy(chain, {
       get(target, name) {
         const value: unknown = Reflect.get(target, name);
         if (typeof value !== "function") return value;
-        return outage.isOn && name !== "prepare" ? unavailable : value.bind(target);
+        return failing.has(name) || (outage.isOn && name !== "prepare") ? unavailable : value.bind(target);
       },
     });
     const logs = new PostgresLogStore(database.url, scope, leaseClock);
     const running = await launch(view, "", { logs, clock, stakes: stakesOf({ 0: 0.5 }), ...options });
     started.push(running);
-    return { ...running, leaseClock, clock, outage };
+    return { ...running, leaseClock, clock, outage, failing };
   }
 
   async function nodeAs(role: RoleReport["role"], options?: StartOptions) {
@@ -116,6 +117,15 @@ describe("sequencers that share a log", () => {
   async function depose(leader: Awaited<ReturnType<typeof node>>, standby: Running): Promise<void> {
     leader.leaseClock.pause();
     await until(async () => (await expire(database.url, scope), standby.sequencer.state !== undefined));
+  }
+
+  /** Moves a process's clock ahead until `isDone`, in steps between which it reads layer 1's latest batch. */
+  async function passWithLayer1({ clock }: Awaited<ReturnType<typeof node>>, isDone: () => boolean): Promise<void> {
+    while (!isDone()) {
+      clock.aheadMs += 2_000;
+      const time = clock.monotonic() + 3 * OPTIONS.pollMs;
+      await until(() => isDone() || clock.monotonic() >= time);
+    }
   }
 
   /** Runs `meanwhile` while no frame can be written. */
@@ -256,6 +266,63 @@ describe("sequencers that share a log", () => {
     expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
   });
 
+  for (const method of ["queue", "movesHaltAt"]) {
+    it(`hands over after 15 seconds in which only ${method} fails`, async () => {
+      const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+      leader.failing.add(method);
+      await until(() => hasFailed(leader, "queue"));
+      await passWithLayer1(leader, () => reasonsOf(leader).length > 0);
+      // The former leader replays this short log at once, and could otherwise take the lease again.
+      leader.outage.isOn = true;
+      await becomes(standby, "leader");
+      expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
+    });
+  }
+
+  it("hands over from a recovery that keeps failing, but not from one that is slow", async () => {
+    const [leader, stuck] = [await nodeAs("leader"), await nodeAs("standby")];
+    const work = chain.work.bind(chain);
+    let fail: ((error: Error) => void) | undefined;
+    await until(() => chain.latest.batch.number > 0n);
+    stuck.outage.isOn = true;
+    await until(() => hasFailed(stuck, "failover"));
+    await leader.stop();
+    chain.work = () => new Promise((_, reject) => (fail = reject));
+    stuck.outage.isOn = false;
+    await until(() => fail !== undefined);
+    chain.work = work;
+    const standby = await nodeAs("standby");
+    await passWithLayer1(stuck, () => stuck.clock.aheadMs > 20_000);
+    expect(reasonsOf(stuck)).to.deep.equal([]);
+    stuck.failing.add("work");
+    fail?.(retriableError("no endpoint has the block"));
+    await passWithLayer1(stuck, () => reasonsOf(stuck).length > 0);
+    stuck.outage.isOn = true;
+    await becomes(standby, "leader");
+  });
+
+  it("replays again if layer 1 has rolled back a batch that the standby no longer has", async () => {
+    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    chain.unsettled = 0;
+    for (const nonce of [0n, 1n, 2n, 3n]) {
+      const { place } = await receiptOf(leader, payment(nonce));
+      await until(() => chain.latest.batch.number >= place.batch);
+    }
+    const { hash, place } = await receiptOf(leader, payment(4n));
+    await until(() => standby.sequencer.receipts.get(hash) !== undefined);
+    standby.outage.isOn = true;
+    await until(() => hasFailed(standby, "failover"));
+    await leader.stop();
+    // The finalized block still has the batches that the latest block has lost.
+    const settled = await chain.settled();
+    chain.settled = async () => settled;
+    chain.batches.length = 2;
+    standby.outage.isOn = false;
+    await becomes(standby, "leader");
+    expect(standby.sequencer.batch(2n)).not.to.equal(undefined);
+    await until(() => chain.latest.batch.number >= place.batch);
+  });
+
   it("leaves a free lease alone while the standby cannot read layer 1", async () => {
     const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
     standby.outage.isOn = true;
@@ -282,7 +349,12 @@ describe("sequencers that share a log", () => {
     const log = await openLog(session);
     await textsOf(log);
     log.append(encodeRecord({ kind: "seal", number: place.batch, stateHash: new Uint8Array(32) }));
-    for (const each of [log, session, store]) await each.close();
+    await log.close();
+    // A confirmation does not count beside a lease holder, and the standby never offers to take over.
+    const confirmed = await node({ takeOver: true });
+    expect(await codeOf(confirmed.ended)).to.equal("LOG_DIVERGED");
+    expect(reportsOf(confirmed).filter(({ isReady }) => isReady)).to.deep.equal([]);
+    for (const each of [session, store]) await each.close();
 
     expect(await codeOf((await node()).ended)).to.equal("LOG_DIVERGED");
     expect(await sql(database.url, "select term from sequencer_leases where scope = $1", scope)).to.deep.equal([
@@ -324,6 +396,30 @@ describe("sequencers that share a log", () => {
     expect(standby.sequencer.state?.engine.open).to.nested.include({ "header.number": place.batch, transactions: 1 });
   });
 
+  it("posts its open batch if the standby is told to stop just after it", async () => {
+    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    await receiptOf(leader, payment(0n));
+    leader.clock.pause();
+    const draining = leader.sequencer.drain(NEVER);
+    await sql(database.url, "select from sequencer_standbys");
+    await standby.sequencer.drain(NEVER);
+    leader.clock.resume();
+    await draining;
+    expect(chain.latest.sealed?.transactions).to.equal(1);
+  });
+
+  it("posts its predecessor's open batch if it is told to stop while it takes over", async () => {
+    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    await receiptOf(leader, payment(0n));
+    standby.failing.add("work");
+    await leader.stop();
+    await until(() => hasFailed(standby, "sequencer"));
+    const draining = standby.sequencer.drain(NEVER);
+    standby.failing.clear();
+    await draining;
+    expect(chain.latest.sealed?.transactions).to.equal(1);
+  });
+
   for (const log of ["files", "PostgreSQL"]) {
     const alone = async (): Promise<Running> => {
       const running = log === "files" ? await launch(chain, newDirectory(), SLOW) : await node(SLOW);
@@ -362,7 +458,21 @@ describe("sequencers that share a log", () => {
     const submit = () => running.sequencer.intake.submit(SOURCE, [payment(0n)]);
     const status = await statusOf(submit()).finally(() => (WriteAheadLog.prototype.durable = durable));
     expect([status, running.sequencer.state]).to.deep.equal([503, undefined]);
-    expect(await submit()).to.have.nested.property("[0].rejected.code", "BUSY");
+    expect(await statusOf(submit())).to.equal(503);
+  });
+
+  it("answers with 503 if it begins to drain while a signature is being verified [SEQ-11]", async () => {
+    let [verifying, verified] = [Promise.resolve(), (): void => undefined];
+    const leader = await nodeAs("leader", { ...SLOW, verifying: () => verifying });
+    await receiptOf(leader, payment(0n));
+    verifying = new Promise((resolve) => (verified = resolve));
+    const status = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(1n)]));
+    chain.held = status.then(() => undefined);
+    const draining = leader.sequencer.drain(NEVER);
+    await until(() => leader.sequencer.state === undefined);
+    verified();
+    expect(await status).to.equal(503);
+    await draining;
   });
 
   describe("with a table whose turns last a minute", () => {

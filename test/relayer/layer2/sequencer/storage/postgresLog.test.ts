@@ -289,7 +289,8 @@ describe("the sequencer's log in PostgreSQL", () => {
     await original.close();
     await source.loans.all();
     await source.loans.put(LOAN);
-    const run = () => importFileLog({ directory, postgres: database.url, scope }, new AbortController().signal);
+    const given = { directory, postgres: database.url, scope, takeOver: false };
+    const run = () => importFileLog(given, new AbortController().signal);
     expect(await codeOf(run())).to.equal("LOG_LOCKED");
     await files.close();
     expect(await run()).to.deep.equal({ checkpoints: 2, records: 3, loans: 1 });
