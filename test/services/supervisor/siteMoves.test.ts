@@ -87,7 +87,11 @@ async function using<Result>(store: StoreLocation, use: (engine: SqlEngine) => P
 }
 const query = (store: StoreLocation, text: string) =>
   using(store, async ({ db }) => (await sql.raw(text).execute(db)).rows);
-const contentOf = (site: SiteConfig) => Promise.all(DATA.map(([of, , select]) => query(of(site).store, select)));
+/** Writes the values that JSON lacks as text. SQLite returns bytes as an `ArrayBuffer`, and PostgreSQL as a `Buffer`. */
+const comparable = (_: string, value: unknown): unknown =>
+  typeof value === "bigint" ? `${value}n` : value instanceof ArrayBuffer ? Buffer.from(value).toJSON() : value;
+const contentOf = (site: SiteConfig) =>
+  Promise.all(DATA.map(async ([of, , select]) => JSON.stringify(await query(of(site).store, select), comparable)));
 const logOf = (site: SiteConfig): string => site.sequencer!.rollup!.sequencer!.directory;
 const move = async (site: SiteConfig) => moveToPostgres(planSiteMove(site), () => undefined);
 

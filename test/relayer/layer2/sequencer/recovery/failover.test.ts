@@ -319,7 +319,7 @@ describe("sequencers that share a log", () => {
     chain.batches.length = 2;
     standby.outage.isOn = false;
     await becomes(standby, "leader");
-    expect(standby.sequencer.batch(2n)).not.to.equal(undefined);
+    expect(hasFailed(standby, "sequencer")).to.equal(true);
     await until(() => chain.latest.batch.number >= place.batch);
   });
 
