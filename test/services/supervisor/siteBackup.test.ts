@@ -21,6 +21,7 @@ import { startFiles } from "../../../services/files/startFiles";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
 import { startKeeper } from "../../../services/keeper/startKeeper";
+import { startPush } from "../../../services/push/startPush";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
@@ -85,6 +86,7 @@ describe("A site's backup", () => {
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
       bots: await place(),
+      push: await place(),
       keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
       ...{ indexer: await place(), files: await place(), nostr: await place(), identity: await place() },
     };
@@ -110,6 +112,7 @@ describe("A site's backup", () => {
       indexer: () => startIndexer(site.indexer, log),
       files: () => startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log),
       bots: () => startBots(site.bots, log),
+      push: () => startPush(site.push, log),
       identity: () => startIdentity(site.identity, log),
     };
     // A new service must be started here too, so that the test sees the files that it creates.

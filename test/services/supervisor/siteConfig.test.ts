@@ -49,6 +49,7 @@ describe("A site's file", () => {
         "files 8005",
         "nostr 8006",
         "identity 8008",
+        "push 8011",
         "bots 8010",
         "web 8000",
       ],
