@@ -99,6 +99,8 @@ async function buildWebApp(): Promise<void> {
       reportCompressedSize: false,
       chunkSizeWarningLimit: 700,
       rolldownOptions: {
+        // glTF Transform imports Node's modules only in a class that the web app does not use.
+        external: (id, importer) => id.startsWith("node:") && importer?.includes("@gltf-transform") === true,
         checks: { bundlerTimings: false },
         // The initial bundle lists every chunk, so short file names make it smaller.
         output: { chunkFileNames: "assets/[hash:7].js", codeSplitting: { groups: CHUNKS } },

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { isPresent } from "../../../web/src/features/play/invitations/presence";
+import { isPresent } from "../../../web/src/features/invitations/presence";
 
 describe("A player who has confirmed an invitation", () => {
   const settings = { gameId: 1, seats: 2, moveSeconds: 60, lifeSeconds: 600, allowsItems: false };

@@ -7,7 +7,7 @@ import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { UserFacingError } from "../../ui/userFacingError";
-import { invite } from "../play/invitations/invite";
+import { invite } from "../invitations/invite";
 
 /**
  * Prompts the player to choose a table with no wager and at most `players` seats, and returns the path of a

@@ -1,7 +1,7 @@
 import { deployedApps } from "../../chain/deployedApps";
 import { useCachedQuery } from "../../chain/queries";
 import type { InboxSource } from "../../chain/webApps";
-import { INVITATIONS } from "../play/invitations/inbox";
+import { INVITATIONS } from "../invitations/inbox";
 
 /** The sources that every network has, by name. */
 const CORE_SOURCES: Readonly<Record<string, InboxSource>> = { invitations: INVITATIONS };

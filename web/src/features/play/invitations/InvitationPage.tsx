@@ -23,8 +23,8 @@ import { momentText } from "../../../ui/text";
 import { AddFunds, Equip } from "../lobby/SeatCard";
 import { joiningText } from "../lobby/Waiting";
 import { RulesList } from "../RulesList";
-import { readInvitations } from "./inbox";
-import { confirmInvitation, readiness, sendAction } from "./invite";
+import { readInvitations } from "../../invitations/inbox";
+import { confirmInvitation, readiness, sendAction } from "../../invitations/invite";
 import { useMeeting } from "./useMeeting";
 
 /** The polling interval for what no notification reports, which is that an invitation has expired. */

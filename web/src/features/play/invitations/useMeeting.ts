@@ -2,8 +2,8 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { ticketOf, type Invitation } from "../../../../../protocol/api/invitations";
 import { useSeeking } from "../useSeeking";
-import { readiness, sendAction } from "./invite";
-import { INPUT_EVENTS, isPresent } from "./presence";
+import { readiness, sendAction } from "../../invitations/invite";
+import { INPUT_EVENTS, isPresent } from "../../invitations/presence";
 
 /**
  * Keeps the user's ticket for an invitation in the lobby while the user is present, and navigates to the table once all

@@ -38,7 +38,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   const inviteFriend = (): void =>
     inviting.run(async () => {
       joinedGame.value = undefined;
-      if (settings) route(await (await import("../invitations/invite")).invite(settings, BigInt(item.value)));
+      if (settings) route(await (await import("../../invitations/invite")).invite(settings, BigInt(item.value)));
     });
   return (
     <>

@@ -1,12 +1,12 @@
 import { signal } from "@preact/signals";
-import { invitationPath, type Invitation, type InvitationAction } from "../../../../../protocol/api/invitations";
-import { settingsOf, type TableSettings } from "../../../../../protocol/api/lobby";
-import { changeInvitation } from "../../../../../sdk/site/invitations";
-import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
-import { ownItem } from "../../../account/items";
-import { becomePlayer } from "../../../account/player";
-import { requireNetwork, server } from "../../../chain/networkState";
-import { language } from "../../../ui/settings";
+import { invitationPath, type Invitation, type InvitationAction } from "../../../../protocol/api/invitations";
+import { settingsOf, type TableSettings } from "../../../../protocol/api/lobby";
+import { changeInvitation } from "../../../../sdk/site/invitations";
+import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
+import { ownItem } from "../../account/items";
+import { becomePlayer } from "../../account/player";
+import { requireNetwork, server } from "../../chain/networkState";
+import { language } from "../../ui/settings";
 import { keepInvitation } from "./inbox";
 import type { Confirmation } from "./presence";
 

@@ -3,11 +3,11 @@ import {
   MAX_INVITATIONS,
   invitationPath,
   type Invitation,
-} from "../../../../../protocol/api/invitations";
-import { ask } from "../../../../../sdk/site/server";
-import { server } from "../../../chain/networkState";
-import type { InboxEntry, InboxSource } from "../../../chain/webApps";
-import { t } from "../../../ui/language";
+} from "../../../../protocol/api/invitations";
+import { ask } from "../../../../sdk/site/server";
+import { server } from "../../chain/networkState";
+import type { InboxEntry, InboxSource } from "../../chain/webApps";
+import { t } from "../../ui/language";
 
 const keyOf = (account: string): string => `invitations ${account.toLowerCase()}`;
 

@@ -1,4 +1,4 @@
-import type { TableSettings } from "../../../../../protocol/api/lobby";
+import type { TableSettings } from "../../../../protocol/api/lobby";
 
 /** The time for which a player's confirmation of an invitation is valid. */
 const CONFIRMED_MS = 600_000;
