@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { projectFiles } from "./markdown";
 
 /** The code that runs on live networks, except the SDK, which is below the runtime and cannot import it. */
-const PRODUCT = /^(runtime|relayer|services|deploy|tasks|web\/src)\/.*\.tsx?$/;
+const PRODUCT = /^(protocol|runtime|relayer|services|deploy|tasks|web\/src)\/.*\.tsx?$/;
 
 async function filesWith(pattern: RegExp): Promise<readonly string[]> {
   const files = (await projectFiles()).filter((path) => PRODUCT.test(path));
@@ -22,6 +22,6 @@ describe("The programs and tasks", () => {
     const lists = await filesWith(
       /\/[^/\n]*(underpriced|already.{0,2}known|nonce.{0,8}too low|pool is full)[^/\n]*\/i/,
     );
-    expect(lists).to.deep.equal(["runtime/txManager/broadcastError.ts"]);
+    expect(lists).to.deep.equal(["protocol/broadcastError.ts"]);
   });
 });
