@@ -62,7 +62,14 @@ export class ScriptedPlayer {
       const next = position && (await botMove(position, { path, rules, level: "medium" }));
       if (next !== undefined) await pause(this.thinkMs, signal).then(() => table.play(next));
     };
-    const table: Table = new Table({ api: player.api, player, session, rules, store, onView: (view) => void move(view) });
+    const table: Table = new Table({
+      api: player.api,
+      player,
+      session,
+      rules,
+      store,
+      onView: (view) => void move(view),
+    });
     await watch(server, table, session, signal);
     return table.view;
   }
@@ -74,7 +81,10 @@ export class ScriptedPlayer {
  */
 export async function playScriptedMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
-  const [stake, players] = [BigInt((await networkOf(server)).stake), [new ScriptedPlayer(server), new ScriptedPlayer(server)]];
+  const [stake, players] = [
+    BigInt((await networkOf(server)).stake),
+    [new ScriptedPlayer(server), new ScriptedPlayer(server)],
+  ];
   const ticket = {
     ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(
       -1,

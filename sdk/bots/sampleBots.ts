@@ -1,7 +1,14 @@
 import type { BotLevel } from "../../protocol/api/bots";
 import type { SimplePlayer } from "../games/gameBoard";
 import { CREWS, heist, type HeistChoice, type HeistView } from "../games/heist";
-import { FACES, liarsDice, ownDice, type LiarsDiceBid, type LiarsDiceChoice, type LiarsDiceView } from "../games/liarsDice";
+import {
+  FACES,
+  liarsDice,
+  ownDice,
+  type LiarsDiceBid,
+  type LiarsDiceChoice,
+  type LiarsDiceView,
+} from "../games/liarsDice";
 import { HANDS, type RockPaperScissorsChoice, type RockPaperScissorsView } from "../games/rockPaperScissors";
 import { pick, simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../games/simplePlayers";
 import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "../games/ticTacToe";

@@ -140,7 +140,12 @@ export class BotHost {
       const session = await seated;
       const hosted = session && (await this.games.forceFetch(Number(session.game.gameId), { context: this.as(row) }));
       if (session !== undefined && hosted?.rules !== undefined)
-        await game.play(session, { path: hosted.path, rules: hosted.rules }, await tables.storeOf(row.opening), stop.signal);
+        await game.play(
+          session,
+          { path: hosted.path, rules: hosted.rules },
+          await tables.storeOf(row.opening),
+          stop.signal,
+        );
       if (!stop.signal.aborted) await tables.remove(row.opening);
     };
     // A table that fails keeps its lease, so the next `claim` starts it again.

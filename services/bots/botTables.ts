@@ -134,7 +134,11 @@ export class BotTables {
    * stored before it is signed, so two processes never commit to different secrets.
    */
   async storeOf(opening: string): Promise<KeyStore> {
-    const row = await this.db.selectFrom("bot_tables").select("saved").where("opening", "=", opening).executeTakeFirst();
+    const row = await this.db
+      .selectFrom("bot_tables")
+      .select("saved")
+      .where("opening", "=", opening)
+      .executeTakeFirst();
     let saved: Readonly<Record<string, string | undefined>> = JSON.parse(row?.saved ?? "{}");
     const mutex = new Mutex();
     const put = (name: string, value?: string): Promise<void> =>

@@ -32,7 +32,11 @@ const pointsOf = (shares: readonly number[], seat: number): number =>
  * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
  * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent.
  */
-export async function recordResults(store: IndexerStore, endings: readonly Ending[], bots: BotRoster = {}): Promise<void> {
+export async function recordResults(
+  store: IndexerStore,
+  endings: readonly Ending[],
+  bots: BotRoster = {},
+): Promise<void> {
   const [first] = endings;
   if (first === undefined) return;
   const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);

@@ -80,7 +80,8 @@ describe("A player whose opponent is not there", () => {
     const table = /table\/([\w-]+)/.exec(page.url())?.[1] ?? "";
     const read = async <Value>(path: string): Promise<Value> => (await page.request.get(path)).json();
     // The last 32 bytes of the state are the bot's commitment.
-    const isSealed = async () => !/0{64}$/.test((await read<{ state: string }>(`/rollup/sessions/${Number.parseInt(table)}`)).state);
+    const isSealed = async () =>
+      !/0{64}$/.test((await read<{ state: string }>(`/rollup/sessions/${Number.parseInt(table)}`)).state);
     await until("the bot's choice", isSealed);
     await local.site.without("bots", () => boardOf(page).getByRole("button", { name: "Send 4" }).click());
     await playOut([page], /^Send/);

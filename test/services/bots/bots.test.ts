@@ -43,7 +43,8 @@ async function siteWithBots(scene: Scene) {
     store: { sqlite: join(folder, "bots.sqlite") },
   };
   const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
-  for (const bot of bots) scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
+  for (const bot of bots)
+    scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
   await until(async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
   let stop = await run(config);
   return {
@@ -72,7 +73,8 @@ describe("The bots service", () => {
       const mark = async (): Promise<void> => {
         const session = await api.session(table);
         const [cell] = session ? ticTacToe.choices(ticTacToe.read(getBytes(session.state)), 0) : [];
-        if (session && cell !== undefined) await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
+        if (session && cell !== undefined)
+          await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
       };
       await restart(mark);
       await until(() => mark().then(async () => (await api.finished(table)) !== undefined));
@@ -84,7 +86,15 @@ describe("The bots service", () => {
     "joins no table with a wager, other settings, or another person [BOTS-3]",
     withBots(async ({ server, player: enter, bots: [bot = ""] }, { api, game }) => {
       const [{ account, balance }, friend] = [await enter(0), await enter(1)];
-      const usual = { ...FREE, game, stake: 0n, players: 2, setup: new Uint8Array(), guests: [bot], startBy: now() + 60n };
+      const usual = {
+        ...FREE,
+        game,
+        stake: 0n,
+        players: 2,
+        setup: new Uint8Array(),
+        guests: [bot],
+        startBy: now() + 60n,
+      };
       const changes = [
         ...[{ stake: 1n }, { moveSeconds: 3_600, lifeSeconds: 360_000 }, { setup: Uint8Array.of(1) }],
         ...[{ guests: [] }, { players: 3, guests: [bot, friend.address] }, { players: 3, guests: [bot, bot] }],

@@ -20,7 +20,14 @@ export const SILENT = createLog({ operator: "test", level: "silent" }, process.s
 export const PAGE = '<head><title>COS</title>\n<meta property="og:title" content="COS" /></head><body></body>';
 export const PICTURE = Buffer.from("\x89PNG\r\n\x1a\npicture", "latin1");
 /** The settings of the sample game's free table. */
-export const FREE: TableSettings = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
+export const FREE: TableSettings = {
+  gameId: 1,
+  stake: "0",
+  seats: 2,
+  moveSeconds: 60,
+  lifeSeconds: 6_000,
+  allowsItems: false,
+};
 export const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "test", id: "0x01", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
   ...{ challengeSeconds: 60, isTestnet: false, stake: "100", exitFee: "0", games: { TicTacToe: 1 } },
