@@ -21,10 +21,12 @@ import { startFiles } from "../../../services/files/startFiles";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
 import { startKeeper } from "../../../services/keeper/startKeeper";
+import { startPush } from "../../../services/push/startPush";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
 import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
+import { siteMoves } from "../../../services/supervisor/siteMoves";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { failure } from "../../support/expectError";
@@ -84,6 +86,7 @@ describe("A site's backup", () => {
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
       bots: await place(),
+      push: await place(),
       keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
       ...{ indexer: await place(), files: await place(), nostr: await place(), identity: await place() },
     };
@@ -109,6 +112,7 @@ describe("A site's backup", () => {
       indexer: () => startIndexer(site.indexer, log),
       files: () => startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log),
       bots: () => startBots(site.bots, log),
+      push: () => startPush(site.push, log),
       identity: () => startIdentity(site.identity, log),
     };
     // A new service must be started here too, so that the test sees the files that it creates.
@@ -208,8 +212,11 @@ describe("A site's backup", () => {
   it("reports absent databases, because the site may run with a DATABASE_URL that the command lacks", async () => {
     const site = await newSite("http://127.0.0.1:1");
     const hints = (config: SiteConfig) => siteBackupPlan(config).notes.filter((note) => note.includes("DATABASE_URL"));
-    expect(hints(site)).to.have.lengthOf(4);
-    expect(hints(loadSiteConfig(site.path, { DATABASE_URL: "postgres://site@db/site" }))).to.deep.equal([]);
+    const env = { DATABASE_URL: "postgres://site@db/site", SEQUENCER_DATABASE_URL: "postgres://sequencer@db/log" };
+    const onPostgres = loadSiteConfig(site.path, env);
+    const replaced = siteMoves(onPostgres).filter(({ path }) => path.endsWith(".sqlite"));
+    expect(hints(site)).to.have.lengthOf(replaced.length);
+    expect(hints(onPostgres)).to.deep.equal([]);
   });
 
   it("is refused for PostgreSQL and S3, with one command for each", async () => {
