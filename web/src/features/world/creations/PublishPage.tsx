@@ -1,5 +1,5 @@
 import "../world.css";
-import { useSignal } from "@preact/signals";
+import { useSignal, type Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/apps/world/scene";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
@@ -52,6 +52,40 @@ function reject(message: string): never {
   throw new UserFacingError("BAD_CREATION", message);
 }
 
+type ChosenModel = ImportedModel & { readonly picture: string | undefined };
+
+interface ModelFieldProps {
+  readonly kind: UserCreation["kind"];
+  readonly model: Signal<ChosenModel | undefined>;
+}
+
+/** Lets the maker choose a model's files, and shows a preview of the result. */
+function ModelField({ kind, model }: ModelFieldProps) {
+  const reading = useAction();
+  const choose = (files: readonly File[]): void =>
+    reading.run(async () => {
+      model.value = undefined;
+      const own = files.length === 0 ? undefined : await importModel(files, limitsOf(kind));
+      model.value = own && { ...own, picture: await pictureOf(readModels([own], limitsOf(kind))) };
+    });
+  return (
+    <div hidden={kind === "ticket"}>
+      <label>
+        {t("Model (GLB or glTF, with its images)")}
+        <input
+          type="file"
+          accept={MODEL_FILES}
+          multiple
+          onChange={({ currentTarget }) => choose([...(currentTarget.files ?? [])])}
+        />
+      </label>
+      <Failure problem={reading.problem} />
+      {model.value?.notice && <p role="status">{model.value.notice}</p>}
+      {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Model preview")} />}
+    </div>
+  );
+}
+
 function Form({ user }: AccountProps) {
   const [chosen, name, description, price, cap] = [
     useSignal("model"),
@@ -61,17 +95,8 @@ function Form({ user }: AccountProps) {
     useSignal("1000"),
   ];
   const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
-  const [model, reading] = [
-    useSignal<(ImportedModel & { picture: string | undefined }) | undefined>(undefined),
-    useAction(),
-  ];
+  const model = useSignal<ChosenModel | undefined>(undefined);
   const [kind, { route }] = [chosen.value as UserCreation["kind"], useLocation()];
-  const choose = (files: readonly File[]): void =>
-    reading.run(async () => {
-      model.value = undefined;
-      const own = files.length === 0 ? undefined : await importModel(files, limitsOf(kind));
-      model.value = own && { ...own, picture: await pictureOf(readModels([own], limitsOf(kind))) };
-    });
   const publish = async (): Promise<void> => {
     const [title, own] = [
       name.value.trim(),
@@ -96,20 +121,7 @@ function Form({ user }: AccountProps) {
       <p class="muted" key={kind}>
         {HINTS[kind]}
       </p>
-      <div hidden={kind === "ticket"}>
-        <label>
-          {t("Model (GLB or glTF, with its images)")}
-          <input
-            type="file"
-            accept={MODEL_FILES}
-            multiple
-            onChange={({ currentTarget }) => choose([...(currentTarget.files ?? [])])}
-          />
-        </label>
-        <Failure problem={reading.problem} />
-        {model.value?.notice && <p role="status">{model.value.notice}</p>}
-        {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Model preview")} />}
-      </div>
+      <ModelField kind={kind} model={model} />
       <TextField label={t("Name")} value={name} />
       <TextField label={t("Description")} value={description} />
       <div class="pair">
