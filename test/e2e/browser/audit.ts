@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import type { Frame, Page } from "playwright-core";
@@ -29,8 +29,10 @@ export async function expectAccessible(page: Page): Promise<void> {
 
 /** Keeps a picture, if `PICTURES` names a folder. */
 export async function picture(page: Page, name: string): Promise<void> {
-  if (process.env.PICTURES !== undefined)
-    await page.screenshot({ path: join(process.env.PICTURES, `explorer-${name}.png`) });
+  if (process.env.PICTURES === undefined) return;
+  // After `page.screenshot` on an emulated phone, Chromium delivers clicks in a board's frame to the wrong place.
+  const { data } = await (await page.context().newCDPSession(page)).send("Page.captureScreenshot");
+  writeFileSync(join(process.env.PICTURES, `explorer-${name}.png`), data, "base64");
 }
 
 /** Checks a page's accessibility, and keeps its picture. */
