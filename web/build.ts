@@ -29,7 +29,7 @@ const INBOX_SOURCES =
  */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
-  { name: "shell", test: /src.(app.start|ui.parts|chain.Starting|account.PlayerLink)\.tsx/ },
+  { name: "shell", test: /src.(app.start|ui.parts|chain.Starting|account.PlayerLink|chain.games)\.tsx?$/ },
   { name: "home", test: /features.home./ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
