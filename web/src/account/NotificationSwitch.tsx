@@ -36,7 +36,7 @@ export function NotificationSwitch() {
   }
   const toggle = () => (isSubscribed.value ? turnOffNotifications() : turnOnNotifications(requirePlayer, tables));
   return (
-    <div>
+    <div class="actions">
       <button aria-disabled={isBusy} onClick={() => run(toggle)}>
         {isSubscribed.value ? t("Turn notifications off") : t("Notify me on my turn")}
       </button>

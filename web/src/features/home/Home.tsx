@@ -24,9 +24,22 @@ const MAX_ENTRIES = 2;
 function useActivity(): Activity | undefined {
   const network = readyNetwork();
   const path = `${ACTIVITY_PATH}?exclude=${Object.keys(network?.bots ?? {}).join()}`;
-  const read = async () => network && ask<Activity>(server, path).catch(() => undefined);
+  const read = async () =>
+    network &&
+    ask<Activity>(server, path)
+      .then(normalized)
+      .catch(() => undefined);
   return useCachedQuery(path, read, { everyMs: () => ACTIVITY_MS }).value;
 }
+
+/** Copies a response, and throws if it has the wrong shape. The sequencer may be another operator's. */
+const normalized = ({ players, games }: Activity): Activity => ({
+  players: Number(players),
+  games: games.map(({ gameId, players: count, table: { name, owners, isRunning } }) => ({
+    ...{ gameId, players: Number(count) },
+    table: { name: String(name), owners: owners.map(String), isRunning },
+  })),
+});
 
 /** The first page, with a button that starts a game, the list of games, and what is happening on the site. */
 export function Home() {
