@@ -54,7 +54,7 @@ describe("The pages", () => {
       loaded.filter(({ url }) => pattern.test(url)).reduce((sum, { bytes }) => sum + bytes, 0) / KB;
     await person.page.goto("/", { waitUntil: "networkidle" });
     const [script, all] = [weight(/\.js$/), weight(/./)];
-    await person.page.getByRole("link", { name: /Tic-tac-toe/ }).click();
+    await person.page.getByRole("link", { name: /^Tic-tac-toe/ }).click();
     await person.page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(person.page).getByRole("button").first().waitFor();
     await person.page.waitForLoadState("networkidle");
