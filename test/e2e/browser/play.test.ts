@@ -208,7 +208,15 @@ describe("Two people without a wallet", () => {
       await expectAccessible(page);
     }
     await picture(bob.page, "coins-phone");
-    const received = await Promise.all([anywhere, own].map((address) => provider.getBalance(address)));
+    // The sponsor also sends a little gas with a quest's reward, so only the block with the payout counts.
+    const payoutTo = async (address: string): Promise<bigint> => {
+      for (let block = await provider.getBlockNumber(); block > 0; block--) {
+        const gain = (await provider.getBalance(address, block)) - (await provider.getBalance(address, block - 1));
+        if (gain > parseEther("0.1")) return gain;
+      }
+      return 0n;
+    };
+    const received = await Promise.all([anywhere, own].map(payoutTo));
     expect(received).to.deep.equal(amounts.map((amount) => amount - amount / 1_000n - parseEther("0.00003")));
     // The sponsor collects each advance once it is final.
     const vault = deployment.rollup?.vault;

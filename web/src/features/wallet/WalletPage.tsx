@@ -62,7 +62,7 @@ function Wallet({ user }: AccountProps) {
   const [total, others] = split(user, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
-  const now = BigInt(chainSeconds(requireNetwork()));
+  const [now, none] = [BigInt(chainSeconds(requireNetwork())), amountOf(0n, nativeTokenOf(site.home))];
   return (
     <div class="column">
       <section class="total" aria-label={t("Total")}>
@@ -84,12 +84,12 @@ function Wallet({ user }: AccountProps) {
                 title={isLayer2 ? t("Game balance") : t("On {name}", { name })}
                 amounts={value && sumsOf(value.rows)}
                 isHome={name === site.home.name}
-                {...(isLayer2 && { always: amountOf(0n, nativeTokenOf(site.home)) })}
+                {...(isLayer2 && { always: none })}
               />
             ))}
             <Holdings title={t("Locked")} amounts={lockedAmounts && sumsOf(lockedAmounts)} />
             {inApps.map(({ link, value }) => (
-              <Holdings title={link} amounts={value && sumsOf(value.rows)} />
+              <Holdings title={link} amounts={value && sumsOf(value.rows)} always={none} />
             ))}
           </ul>
           <Positions rows={due} now={now} />
