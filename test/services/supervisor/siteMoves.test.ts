@@ -65,7 +65,7 @@ const DATA = [
   [(site) => site.push, ["insert into push_keys values (1, 'public', 'private')"], "select * from push_keys"],
   [
     (site) => ({ store: site.web.store! }),
-    ["insert into invitations values ('id', '0xada', '{}', 'en', '', 0, 'open', '', '', 9, 1, 1, '', 0)"],
+    ["insert into invitations values ('id', '0xada', '{}', 'en', '', 'open', '', '', 9, 1, 1, '', 0, 0, 0)"],
     "select * from invitations",
   ],
   [(site) => site.nostr, ["update nostr_count set number = 9007199254740993"], "select * from nostr_count"],
