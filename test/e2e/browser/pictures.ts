@@ -40,7 +40,6 @@ async function main(): Promise<void> {
     for (const text of ["2 playing", "Quest:"]) await whileWatching(page, see(page, text));
   }
   await take(desktop, "home-desktop-light");
-  await take(visitor, "home-phone-light");
   await visitor.page.emulateMedia({ colorScheme: "dark" });
   await link(visitor.page, "Play Heist now").click();
   await boardOf(visitor.page).getByRole("button", { name: "Send 4" }).waitFor();
