@@ -40,7 +40,7 @@ type Values = Omit<RollupParameters, "sequencer" | "repaid">;
  * The batch rates for a live network. `npm run bench -- layer2 segments rules` derives the two that differ from the
  * defaults. After changing them, run `npm run bench -- tables` and `npm run snapshot -- gas capacity`.
  */
-export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 8_000n, gasPerMicro: 30n };
+export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 10_400n, gasPerMicro: 30n };
 
 const LIVE_ROLLUP: Values = {
   // The bond equals the stake of a core node.
