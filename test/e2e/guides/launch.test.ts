@@ -53,7 +53,9 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
   const terminals = new Map<string, Terminal>();
   const variables: Record<string, string | number> = { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
   let proxy: object;
-  let [first, provider, browser] = [] as unknown as [number, JsonRpcProvider, Browser];
+  let first: number;
+  let provider: JsonRpcProvider;
+  let browser: Browser;
   let people: [Person, Person];
 
   function terminal(command: string, more: object = {}): Terminal {
