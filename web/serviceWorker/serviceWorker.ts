@@ -5,6 +5,9 @@ import { TEXTS } from "./texts";
 /*
  * The service worker shows push notifications, and an offline page if the site cannot be reached. It never caches
  * anything, so it cannot keep a player on an old build of the web app.
+ *
+ * A new version takes over once the site's pages are closed. Do not call `skipWaiting`: if a page sends a request while
+ * its worker is being replaced, the page's next navigation can hang in Chromium.
  */
 
 declare const self: ServiceWorkerGlobalScope;
@@ -35,8 +38,6 @@ async function show(message: PushMessage): Promise<void> {
 async function open(path: string): Promise<void> {
   await ((await windowAt(path))?.focus() ?? self.clients.openWindow(path));
 }
-
-self.addEventListener("install", (event) => event.waitUntil(self.skipWaiting()));
 
 self.addEventListener("fetch", (event) => {
   const { destination, method, url } = event.request;

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
+import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import type { Upload } from "../../../runtime/http/httpRequest";
 import { runUntilStopped } from "../../../runtime/lifecycle";
@@ -96,6 +97,22 @@ describe("The installed app", () => {
     await page.getByRole("link", { name: "Try again" }).click();
     await page.getByRole("navigation").first().waitFor();
     expect(await page.evaluate("caches.keys()")).to.deep.equal([]);
+    await person.leave();
+  });
+
+  it("replaces its service worker only after its pages are closed", async () => {
+    const person = await newPerson(browser, local.webApp.url);
+    const { page, context } = person;
+    await page.goto("/help");
+    await page.evaluate(CONTROLLED);
+    await page.evaluate('localStorage.language = "zh-Hans"');
+    const [next] = await Promise.all([context.waitForEvent("serviceworker"), page.reload()]);
+    const state = (): Promise<string> => next.evaluate("serviceWorker.state");
+    await until("the new worker's installation", async () => /^(installed|activat)/.test(await state()));
+    await page.reload();
+    expect(await page.evaluate(CONTROLLED)).to.match(/\?en$/);
+    await page.close();
+    await until("the new worker's activation", async () => (await state()) === "activated");
     await person.leave();
   });
 
