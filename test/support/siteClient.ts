@@ -14,10 +14,16 @@ export interface Route {
   readonly address: string;
 }
 
+/**
+ * How long a client keeps an idle connection. The proxy closes it after 30 seconds, and a request that is sent at that
+ * moment fails. A browser would send it again, but Node.js does not.
+ */
+const IDLE_MS = 15_000;
+
 /** Returns a separate client of a site, with its own connections and its own client token. */
 export function siteClient({ origin, ca, address }: Route): Server {
   const connection = { ca, localAddress: address, family: 4 };
-  const agent = new Agent({ ...connection, keepAlive: true, timeout: 50_000 });
+  const agent = new Agent({ ...connection, keepAlive: true, timeout: IDLE_MS });
   return {
     origin,
     connect: (url) => new WebSocket(url, connection),
