@@ -68,7 +68,8 @@ function Board(props: Props) {
   const { table, view } = props;
   const [{ showdown, isCalling, isPlaying, dismiss }, own] = [useShowdown(props), useOwnDice(props)];
   const bid = showdown ?? view.bid;
-  const roll = showdown === undefined && own.length > 0 ? `round ${view.round}` : undefined;
+  // The roll must not wait for `own`, which is computed later. The buttons would be enabled for a moment before it.
+  const roll = showdown === undefined && isPlaying && view.phase === "bid" ? `round ${view.round}` : undefined;
   const isRolling = useIsRecent(roll, ROLL_MS);
   useSounds(roll, { rattle: 0 });
   useSounds(!showdown && bid && `${bid.quantity} ${bid.face}`, { knock: 0 });
