@@ -2,7 +2,7 @@ import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { audit } from "./audit";
 import { button, region, see } from "./holder";
-import { newPerson, startBrowser, type Person } from "./person";
+import { ANIMATED, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, playOut } from "./table";
 
@@ -11,6 +11,14 @@ const COUNT_SOUNDS = `{
   const { start } = AudioBufferSourceNode.prototype;
   self.sounds = 0;
   AudioBufferSourceNode.prototype.start = function () { sounds++; start.call(this); };
+}`;
+/** Records each change in whether the button for a bid is disabled. */
+const WATCH_BID_BUTTON = `{
+  self.bidStates = [];
+  new MutationObserver(() => {
+    const state = document.querySelector(".raise")?.ariaDisabled;
+    if (state && state !== bidStates.at(-1)) bidStates.push(state);
+  }).observe(document, { subtree: true, childList: true, attributes: true });
 }`;
 const OVERFLOW =
   "[document.documentElement.scrollWidth - innerWidth, document.documentElement.scrollHeight - innerHeight]";
@@ -24,6 +32,7 @@ describe("The sample boards on a small phone", () => {
     browser = await startBrowser();
     person = await newPerson(browser, (await playground()).webApp.url, "phone");
     ({ page } = person);
+    await page.emulateMedia(ANIMATED);
     await person.context.addInitScript(COUNT_SOUNDS);
   });
   after(() => person.leave().finally(() => browser.close()));
@@ -75,9 +84,12 @@ describe("The sample boards on a small phone", () => {
   it("fit Liar's Dice with its controls, in the theme that the player chose", async () => {
     await page.emulateMedia({ colorScheme: null });
     await page.evaluate('localStorage.theme = "dark"');
+    await page.addInitScript(WATCH_BID_BUTTON);
     await page.goto("/play/liars-dice?bot");
     await boardOf(page).getByRole("button", { name: /^Bid/, disabled: false }).waitFor();
     await expectUsable("dice-phone");
+    // A tap would be lost if the button were enabled, and then disabled again for the roll.
+    expect(await inBoard("bidStates")).to.deep.equal(["true", "false"]);
     expect(await page.evaluate("getComputedStyle(document.body).backgroundColor")).to.equal("rgb(16, 20, 19)");
     expect(await inBoard("matchMedia('(prefers-color-scheme: dark)').matches")).to.equal(true);
   });

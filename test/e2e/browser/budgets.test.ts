@@ -3,7 +3,7 @@ import { expect } from "chai";
 import type { Browser } from "playwright-core";
 import { SHIFT, expectAccessible, picture, scriptsOf } from "./audit";
 import { accountOf, useWallet } from "./holder";
-import { DEVICES, newPerson, startBrowser, type Person } from "./person";
+import { ANIMATED, DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { invite } from "./table";
 
@@ -34,6 +34,7 @@ describe("The budgets of a phone that is signed in", () => {
     person = await newPerson(browser, local.webApp.url, "phone");
     await local.stockShop();
     await useWallet(person.page);
+    await person.page.emulateMedia(ANIMATED);
   });
   after(() => person.leave().finally(() => browser.close()));
 

@@ -20,7 +20,7 @@ import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { ROLE_DESCRIPTIONS } from "../../../web/src/features/explorer/roleDescriptions";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
-import { newPerson, startBrowser, type Person } from "./person";
+import { ANIMATED, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf } from "./table";
 
@@ -247,6 +247,7 @@ describe("The explorer", () => {
         "/operations": "has paused FROST on remote",
       };
       const faults: string[] = [];
+      await visitor.page.emulateMedia(ANIMATED);
       for (const [path, text] of Object.entries(webApp)) {
         expect((await visitor.page.goto(`/explorer${path}`))?.status()).to.equal(200);
         await see(visitor.page, text);

@@ -4,7 +4,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import type { Playground } from "../../../devnet/site/playground";
 import { audit } from "./audit";
 import { button, confirm, link, region, see, useWallet } from "./holder";
-import { DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
+import { ANIMATED, DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, chooseTable, meet } from "./table";
 
@@ -63,6 +63,7 @@ describe("A visitor's first minute", () => {
 
   it("leads from the home page to a first move in two taps, with no prompt and no scrolling [WEBAPP-20]", async () => {
     const { page, passkeys } = await visitor();
+    await page.emulateMedia(ANIMATED);
     /** Taps the screen where an element is. Unlike `Locator.tap`, it never scrolls the element into view. */
     const tap = async (target: Locator): Promise<void> => {
       const { x = 0, y = Infinity, width = 0, height = 0 } = (await target.boundingBox()) ?? {};

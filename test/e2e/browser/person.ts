@@ -15,6 +15,12 @@ export const DEVICES = {
   },
 } as const;
 
+/**
+ * Turns a page's animations on when passed to `page.emulateMedia`. They are off by default, because without a GPU even
+ * a button's spinner takes much of a core. Turn them on to test motion, layout shifts or where a tap lands.
+ */
+export const ANIMATED = { reducedMotion: "no-preference" } as const;
+
 /** `prf`: passkeys with a PRF, which gives a key; `plain`: passkeys without; `none`: a browser without passkeys. */
 export type Passkeys = "prf" | "plain" | "none";
 
@@ -67,7 +73,12 @@ export async function newPerson(
   passkeys: Passkeys = "prf",
   colorScheme: "light" | "dark" = DEVICES[device].colorScheme,
 ): Promise<Person> {
-  const context = await browser.newContext({ ...DEVICES[device], colorScheme, baseURL: origin });
+  const context = await browser.newContext({
+    ...DEVICES[device],
+    colorScheme,
+    reducedMotion: "reduce",
+    baseURL: origin,
+  });
   // Other networks and tests share the CPU, so any step can take long. The limit only ends a test that hangs.
   context.setDefaultTimeout(SLOW.timeout);
   const problems: string[] = [];
