@@ -114,6 +114,8 @@ export interface AnyAbi {
  */
 export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
   private parsed: Interface | undefined;
+  /** The functions that have been looked up by name, because ethers searches the whole ABI each time. */
+  private readonly functions = new Map<string, FunctionFragment>();
 
   constructor(private readonly signatures: readonly string[]) {}
 
@@ -125,7 +127,7 @@ export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
   encodeFunctionData(name: FunctionTaking<Abi, []>): string;
   encodeFunctionData<Name extends FunctionName<Abi>>(name: Name, args: Args<Abi, Name>): string;
   encodeFunctionData(name: string, args?: readonly unknown[]): string {
-    return this.dynamic.encodeFunctionData(name, args);
+    return this.dynamic.encodeFunctionData(this.lookUp(name), args);
   }
 
   decodeFunctionData<Name extends FunctionName<Abi>>(name: Name, data: Bytes): Decoded<Args<Abi, Name>> {
@@ -133,12 +135,12 @@ export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
   }
 
   decodeFunctionResult<Name extends FunctionName<Abi>>(name: Name, data: Bytes): NamedOutputs<Abi, Name> {
-    return typed(this.dynamic.decodeFunctionResult(name, data));
+    return typed(this.dynamic.decodeFunctionResult(this.lookUp(name), data));
   }
 
   /** Like {@link decodeFunctionResult}, but unwraps the value if the function returns only one. */
   decodeReturned<Name extends FunctionName<Abi>>(name: Name, data: Bytes): Returned<Abi, Name> {
-    const outputs = this.dynamic.decodeFunctionResult(name, data);
+    const outputs = this.dynamic.decodeFunctionResult(this.lookUp(name), data);
     return typed(outputs.length === 1 ? outputs[0] : outputs);
   }
 
@@ -187,6 +189,13 @@ export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
 
   getError(name: ErrorName<Abi>): ErrorFragment {
     return typed(this.dynamic.getError(name));
+  }
+
+  /** Returns a function's fragment. An unknown name is returned as it is, so that ethers reports it. */
+  private lookUp(name: string): FunctionFragment | string {
+    const fragment = this.functions.get(name) ?? this.dynamic.getFunction(name);
+    if (fragment !== null) this.functions.set(name, fragment);
+    return fragment ?? name;
   }
 }
 

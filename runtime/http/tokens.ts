@@ -2,11 +2,19 @@ import { randomBytes } from "node:crypto";
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { createSigner, createVerifier } from "fast-jwt";
+import { LRUCache } from "lru-cache";
 import { configError } from "../config/settings";
 import type { Clock } from "../ports";
 import { systemClock } from "../systemClock";
 
 const SECRET = /^[0-9a-f]{64}$/;
+/** The total size of the verified tokens to remember. A seat token is checked again for every message on its WebSocket. */
+const CACHED_TOKEN_BYTES = 1_000_000;
+
+interface Claims {
+  readonly sub?: unknown;
+  readonly exp?: unknown;
+}
 
 /**
  * Issues and verifies a site's client tokens and seat tokens. They are JSON Web Tokens (RFC 7519) signed with HS256, so
@@ -14,7 +22,11 @@ const SECRET = /^[0-9a-f]{64}$/;
  */
 export class Tokens {
   private readonly sign: (claims: object) => string;
-  private readonly verify: (token: string) => { readonly sub?: unknown; readonly exp?: unknown };
+  private readonly verify: (token: string) => Claims;
+  private readonly verified = new LRUCache<string, Claims>({
+    maxSize: CACHED_TOKEN_BYTES,
+    sizeCalculation: (_claims, token) => token.length,
+  });
 
   constructor(
     secret: string,
@@ -33,11 +45,18 @@ export class Tokens {
   /** Returns the subject of a token, or undefined if the token is malformed, forged or expired. */
   subjectOf(token: string): string | undefined {
     try {
-      const { sub, exp } = this.verify(token);
+      const { sub, exp } = this.verified.get(token) ?? this.verifyAndCache(token);
       return typeof sub === "string" && typeof exp === "number" && 1_000 * exp > this.clock.now() ? sub : undefined;
     } catch {
       return undefined;
     }
+  }
+
+  private verifyAndCache(token: string): Claims {
+    const claims = this.verify(token);
+    // The key is a copy, because a substring would keep the whole header or URL of its request in memory.
+    this.verified.set(Buffer.from(token).toString(), claims);
+    return claims;
   }
 }
 

@@ -288,7 +288,9 @@ export class Table {
     // Accept a pushed session only if it is newer. A timeout does not count as a move, so it causes a fetch instead.
     if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
       this.pushed = session;
-    else this.isOld ||= mayFetch;
+    else if (mayFetch) this.isOld = true;
+    // A repeated report needs no step, which would run the rules again.
+    else return;
     if (this.pushed) this.indexer?.interrupt();
     this.wake();
   }

@@ -1,10 +1,9 @@
 import type { IncomingMessage, Server } from "node:http";
-import { hexlify } from "ethers";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { SEATS_PATH } from "../../../../protocol/api/seats";
 import { SEAT_SUBJECT } from "../../../../protocol/api/tokens";
 import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
-import type { LeafOf, SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import type { Leaf, LeafOf, SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { clientOf, verifiedToken, type Client } from "../../../../runtime/http/client";
@@ -23,12 +22,14 @@ const PROBE = `${SEAT_SUBJECT}probe`;
 const tableTag = (index: number, opening: bigint): string =>
   `${SEAT_SUBJECT}${index}/${BigInt.asUintN(96, opening).toString(16)}/`;
 
+const keyTag = (key: Uint8Array): string => Buffer.from(key).toString("hex", 0, 11);
+
 /**
  * Returns the subject of a seat token, which has at most 63 characters. It names the key instead of the seat's number,
  * because an attacker could take a seat, keep its token, and leave the seat to the victim.
  */
 export const seatSubject = (index: number, opening: bigint, key: Uint8Array): string =>
-  tableTag(index, opening) + hexlify(key).slice(2, 24);
+  tableTag(index, opening) + keyTag(key);
 
 /** Returns the leaf index of the table that a seat token's subject names. It is NaN for the probe. */
 export const tableIndexOf = (subject: string): number => Number.parseInt(subject.slice(SEAT_SUBJECT.length), 10);
@@ -69,22 +70,26 @@ function moversOf({ leaf }: State, { balance, key }: SessionLeaf["seats"][number
   return keys.some(({ address, expiry }) => expiry !== 0n && same(address, key)) ? [owner, key] : [owner];
 }
 
-/** Returns the numbers of the seats for which the key in a seat token's subject may move now. */
-export function seatsOf(state: State, subject: string): readonly number[] {
+/** Returns the leaf that a seat token's subject names. It may no longer hold that table. */
+function tableOf(state: State, subject: string): Leaf | undefined {
   const index = tableIndexOf(subject);
-  const session = Number.isNaN(index) ? undefined : state.leaf(index);
+  return Number.isNaN(index) ? undefined : state.leaf(index);
+}
+
+/** Returns the numbers of the seats for which the key in a seat token's subject may move now. */
+export function seatsOf(state: State, subject: string, session = tableOf(state, subject)): readonly number[] {
   if (session?.kind !== "Session") return [];
-  const isNamed = (key: Uint8Array): boolean => seatSubject(index, session.opening, key) === subject;
+  const tag = tableTag(tableIndexOf(subject), session.opening);
+  const isNamed = (key: Uint8Array): boolean => tag + keyTag(key) === subject;
   const seats = session.seats.slice(0, session.joined);
   return seats.flatMap((seat, player) => (moversOf(state, seat).some(isNamed) ? [player] : []));
 }
 
 /** Returns true if a seat token's key has a seat at its table, or if the leaf holds that table's result. */
 export function mayRead(state: State, subject: string): boolean {
-  const index = tableIndexOf(subject);
-  const leaf = Number.isNaN(index) ? undefined : state.leaf(index);
-  if (leaf?.kind === "FinishedSession") return subject.startsWith(tableTag(index, leaf.opening));
-  return seatsOf(state, subject).length > 0;
+  const leaf = tableOf(state, subject);
+  if (leaf?.kind === "FinishedSession") return subject.startsWith(tableTag(tableIndexOf(subject), leaf.opening));
+  return seatsOf(state, subject, leaf).length > 0;
 }
 
 /**
@@ -99,7 +104,8 @@ export function requireScope(state: State | undefined, id: string, transactions:
     const transaction = readSigned(new WireReader(bytes))?.transaction;
     if (transaction?.kind !== "SessionMove" && transaction?.kind !== "SessionSettle") return false;
     if (transaction.session !== tableIndexOf(id)) return false;
-    return transaction.kind === "SessionSettle" || seatsOf(state, id).includes(transaction.player);
+    return transaction.kind === "SessionSettle" ? mayRead(state, id) : seatsOf(state, id).includes(transaction.player);
   };
-  if (!mayRead(state, id) || transactions.length > 1 || !transactions.every(isOwn)) throw outsideSeat();
+  const [first] = transactions;
+  if (transactions.length > 1 || !(first === undefined ? mayRead(state, id) : isOwn(first))) throw outsideSeat();
 }
