@@ -1,4 +1,5 @@
 import { id } from "ethers";
+import { recipientOf } from "../game/redirects";
 
 /** Path of a site's OpenID issuer. */
 export const IDENTITY_PATH = "/identity";
@@ -91,7 +92,7 @@ export function loginMessage(
   const statement =
     query === undefined
       ? "Show and change my logins and bindings."
-      : `Log in to game ${Number(asked.get("client_id"))} at ${new URL(`${asked.get("redirect_uri")}`).origin}.`;
+      : `Log in to game ${Number(asked.get("client_id"))} at ${recipientOf(`${asked.get("redirect_uri")}`)}.`;
   const time = (seconds: number): string => new Date(1_000 * seconds).toISOString();
   return [
     ...[`${new URL(site.origin).host} wants you to sign in with your Ethereum account:`, address, "", statement, ""],

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
+import { SECURE_URL, isRedirectUri } from "./redirects";
 
 /** The maximum size of each kind of file in a published game, in bytes. */
 export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
@@ -15,13 +16,12 @@ const text = (max: number) =>
 const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 
 /** The schema of a URL that has no fragment, and that either uses HTTPS or points to localhost. */
-export const secureUrl = z
-  .url()
+export const secureUrl = z.url().max(200).regex(SECURE_URL, "must be an https URL without a fragment");
+
+const redirectUri = z
+  .string()
   .max(200)
-  .regex(
-    /^(https:\/\/[^/#@\s]+|http:\/\/(localhost|127\.0\.0\.1)(:\d+)?)(\/[^#\s]*)?$/,
-    "must be an https URL without a fragment",
-  );
+  .refine(isRedirectUri, "must have the form https://game.example/a, http://127.0.0.1/a or com.example.game:/a");
 
 const itemTexts = z.object({ name: text(40), line: text(120) });
 const texts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) });
@@ -46,8 +46,8 @@ export const manifestSchema = texts.extend({
     .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
     .min(1)
     .max(7),
-  /** The URLs of the game's own pages to which a site's login portal may redirect players after they sign in. */
-  redirects: z.array(secureUrl).max(8).optional(),
+  /** The URIs of the game's own pages and apps, to which a site's login portal may redirect players after they sign in. */
+  redirects: z.array(redirectUri).max(8).optional(),
   /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
   /** True for a game that mainly shows developers how to build one. Sites list it under "Examples". */

@@ -22,6 +22,11 @@ export interface Message {
   readonly conversation: string;
   readonly text: string;
   /**
+   * True if the message is also addressed to people outside this conversation. Other Nostr apps send such group messages
+   * (NIP-17). It is always false in a team.
+   */
+  readonly hasOtherRecipients: boolean;
+  /**
    * The kind of message:
    * - `text`: an ordinary message.
    * - `request`: a friend request.
@@ -57,6 +62,7 @@ export function openMessage({ event, number }: Found, secret: Uint8Array, key: s
     if (team !== undefined && !/^[0-9a-f]{64}-[0-9a-f]{8}$/.test(team)) return undefined;
     return {
       ...{ id, number, from, conversation, text: content.slice(0, CHAT_LIMITS.text) },
+      hasOtherRecipients: team === undefined && readers.some((reader) => reader !== key && reader !== conversation),
       time: Math.min(Math.max(0, Math.floor(created_at)), LAST_SECOND),
       purpose: purpose === "request" || (purpose === "dismissal" && from === key) ? purpose : "text",
     };

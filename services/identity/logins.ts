@@ -12,6 +12,7 @@ import {
   type ProviderResponse,
   type ProviderName,
 } from "../../protocol/api/identity";
+import { recipientOf } from "../../protocol/game/redirects";
 import type { Client } from "../../runtime/http/client";
 import { subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
@@ -138,8 +139,11 @@ export class Logins {
     const acr = provider === undefined ? ACR.key : ACR.bound;
     const redirect = await this.deps.provider.authorize(visitor, query, { accountId, acr });
     if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login failed. Try again.");
-    const [{ origin, searchParams }, game] = [new URL(redirect), Number(new URLSearchParams(query).get("client_id"))];
-    if (searchParams.has("code")) await this.note(visitor, accountId, { event: "login", game, origin, provider });
+    if (new URL(redirect).searchParams.has("code")) {
+      const asked = new URLSearchParams(query);
+      const [game, origin] = [Number(asked.get("client_id")), recipientOf(`${asked.get("redirect_uri")}`)];
+      await this.note(visitor, accountId, { event: "login", game, origin, provider });
+    }
     return redirect;
   }
 

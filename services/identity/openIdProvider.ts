@@ -2,6 +2,7 @@ import fastify, { type InjectOptions, type LightMyRequestResponse } from "fastif
 import { LRUCache } from "lru-cache";
 import type { Adapter, AdapterPayload, Configuration } from "oidc-provider";
 import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
+import { hasPrivateScheme, isRegisteredRedirect } from "../../protocol/game/redirects";
 import { anonymousClient, type Client } from "../../runtime/http/client";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
@@ -50,6 +51,10 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
   const library = await import("oidc-provider");
   const provider = new library.Provider(origin + IDENTITY_PATH, configurationOf(library, deps));
   provider.proxy = true;
+  // The library treats a client as either a website or a native app, but one game can be both.
+  provider.Client.prototype.redirectUriAllowed = function (uri) {
+    return isRegisteredRedirect(this.redirectUris ?? [], uri);
+  };
   provider.on("server_error", (_context, error) => deps.log.error({ error }, "request failed"));
   const [inner, handle] = [fastify(), provider.callback()];
   inner.addHook("onRequest", (request, reply) => void handle(request.raw, reply.hijack().raw));
@@ -138,7 +143,12 @@ function adapters({ Provider, errors }: Library, { records, redirectsOf }: Provi
         const visitor = given ? (JSON.parse(given) as Client) : anonymousClient("");
         const redirects = /^[1-9]\d{0,8}$/.test(id) ? await redirectsOf(Number(id), visitor) : [];
         if (redirects.length === 0) return undefined;
-        return { client_id: id, redirect_uris: [...redirects], token_endpoint_auth_method: "none" };
+        return {
+          client_id: id,
+          application_type: redirects.some(hasPrivateScheme) ? "native" : "web",
+          redirect_uris: [...redirects],
+          token_endpoint_auth_method: "none",
+        };
       },
     },
   };

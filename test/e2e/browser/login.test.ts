@@ -1,5 +1,8 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect } from "chai";
-import { Wallet } from "ethers";
+import { Wallet, getAddress } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { serveExample } from "../../../examples/login/serve";
 import { audit } from "./audit";
@@ -115,6 +118,36 @@ describe("One login", () => {
     for (const [name, result] of Object.entries(ends)) {
       await button(page, name).first().click();
       await see(page, result);
+    }
+  });
+
+  it("returns to a desktop game on any loopback port, but grants no key there", async () => {
+    const [{ page }, client] = [ada as Person, await import("openid-client")];
+    const game = createServer((_request, response) => response.end("You can return to the game."));
+    await once(game.listen(0, "127.0.0.1"), "listening");
+    try {
+      const back = `http://127.0.0.1:${(game.address() as AddressInfo).port}/`;
+      const config = await client.discovery(new URL(`${site}/identity`), `${example.gameId}`, {}, client.None(), {
+        execute: [client.allowInsecureRequests],
+      });
+      const pkceCodeVerifier = client.randomPKCECodeVerifier();
+      const portal = client.buildAuthorizationUrl(config, {
+        redirect_uri: back,
+        scope: "openid",
+        code_challenge: await client.calculatePKCECodeChallenge(pkceCodeVerifier),
+        code_challenge_method: "S256",
+      });
+      await page.goto(`${portal}&key=${Wallet.createRandom().address}`, { referer: back });
+      await see(page, "Do not trust it");
+      await page.goto(portal.href);
+      await see(page, "App on this device");
+      const address = await accountOf(page);
+      await audit(page, "portal-native");
+      const [[request]] = await Promise.all([once(game, "request"), button(page, /^Log in$/).click()]);
+      const tokens = await client.authorizationCodeGrant(config, new URL(request.url, back), { pkceCodeVerifier });
+      expect(tokens.claims()).to.include({ sub: getAddress(address) });
+    } finally {
+      game.close().closeAllConnections();
     }
   });
 });

@@ -33,6 +33,7 @@ const CHAIN_ID = 97;
 const LOCAL = { host: "127.0.0.1", port: 0 } as const;
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 const pageOf = (game: number): string => `https://game${game}.example/back`;
+const NATIVE = ["http://[::1]/back", "com.example.game:/back"];
 
 /** The code of a refusal: the service's, or OAuth's. */
 const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
@@ -92,7 +93,12 @@ describe("The service identity, judged by openid-client", () => {
     host.get<{ Params: { id: string } }>("/games/:id", async ({ params: { id } }, reply) =>
       Number(id) > 3
         ? reply.status(404).send({ error: "UNKNOWN" })
-        : { manifest: id === "3" ? {} : { redirects: [pageOf(Number(id))] } },
+        : {
+            manifest:
+              id === "3"
+                ? {}
+                : { redirects: [pageOf(Number(id)), "http://127.0.0.1/back", ...(id === "2" ? NATIVE : [])] },
+          },
     );
     files = await host.listen(LOCAL);
     const [folder, port] = [temporaryFolder("identity-"), await freePort()];
@@ -212,6 +218,30 @@ describe("The service identity, judged by openid-client", () => {
     const { query } = await requestOf(1, { prompt: "none" });
     expect((await post<Greeting>("challenge", { query })).rejection).to.contain(`${pageOf(1)}?error=login_required`);
     expect(await accountOf(await proofOf(ada))).to.deep.equal({ logins: [], bindings: [], log: [] });
+  });
+
+  it("logs in to a native game on any loopback port, or through its own scheme [IDENTITY-3]", async () => {
+    for (const [game, uri, recipient] of [
+      [1, "http://127.0.0.1:50123/back", "http://127.0.0.1:50123"],
+      [2, "http://[::1]:50124/back", "http://[::1]:50124"],
+      [2, "com.example.game:/back", "com.example.game"],
+    ] as const) {
+      const ada = Wallet.createRandom();
+      const { back, redeem } = await logIn(ada, game, { redirect_uri: uri });
+      expect(back.redirect.split("?")[0]).to.equal(uri);
+      expect((await redeem(back)).claims()).to.include({ sub: ada.address, aud: `${game}` });
+      expect((await accountOf(await proofOf(ada))).log[0]).to.include({ origin: recipient });
+    }
+  });
+
+  it("binds a native game's code to its port and to PKCE [IDENTITY-4]", async () => {
+    const [ada, native] = [Wallet.createRandom(), { redirect_uri: "http://127.0.0.1:50123/back" }];
+    const { back, redeem } = await logIn(ada, 2, native);
+    expect(await failureOf(redeem({ redirect: back.redirect.replace(":50123", ":50124") }))).to.equal("invalid_grant");
+    const unprotected = await logIn(ada, 2, { ...native, code_challenge: "", code_challenge_method: "" });
+    expect(await failureOf(unprotected.redeem(unprotected.back))).to.equal("invalid_request");
+    for (const uri of ["http://127.0.0.1:50123/other", ...NATIVE])
+      expect(await failureOf(logIn(ada, 1, { redirect_uri: uri }))).to.equal("REQUEST_REJECTED");
   });
 
   it("redeems a code once, for its own game and verifier, and ends the login of a replayed one [IDENTITY-4]", async () => {

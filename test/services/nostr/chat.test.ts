@@ -134,6 +134,20 @@ describe("Friends and chat", function () {
     for (const event of wraps) expect(openMessage({ event, number: 1 }, bob.secret, bob.key)).to.equal(undefined);
   });
 
+  it("marks another app's group message, so that it is not mistaken for a private one", async () => {
+    const [ann, bob] = [await player(), await player()];
+    const isMarked = (reader: typeof ann, recipients: string[]) => {
+      const tags = recipients.map((key) => ["p", key]);
+      const event = wrapper(ann.secret, "hello", tags)(reader.key);
+      return openMessage({ event, number: 1 }, reader.secret, reader.key)?.hasOtherRecipients;
+    };
+    for (const reader of [ann, bob]) {
+      expect(isMarked(reader, [bob.key])).to.equal(false);
+      expect(isMarked(reader, [bob.key, ann.key])).to.equal(false);
+      expect(isMarked(reader, [bob.key, vector.key])).to.equal(true);
+    }
+  });
+
   it("gives a removed member no later message [NOSTR-11]", async () => {
     const [ann, bob, eve] = [await player(), await player(), await player()];
     for (const member of [bob, eve]) await befriend(ann, member);

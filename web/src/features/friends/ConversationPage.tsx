@@ -152,7 +152,7 @@ interface BubbleProps {
   readonly hasName: boolean;
 }
 
-function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: BubbleProps) {
+function Bubble({ message: { from, text, time, purpose, hasOtherRecipients }, isOwn, hasName }: BubbleProps) {
   const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
   const file = sharedIn(text);
   const [appLabel] = chatExtensions().flatMap(({ labelOf }) => labelOf(path) ?? []);
@@ -179,6 +179,7 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
       ) : (
         <bdi>{text}</bdi>
       )}
+      {hasOtherRecipients && <small>{t("Also sent to people outside this chat")}</small>}
       <small>{momentText(time)}</small>
     </div>
   );

@@ -3,6 +3,7 @@ import { isAddress } from "ethers";
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { IDENTITY_PATH, demandsKey, type Greeting } from "../../../../protocol/api/identity";
+import { isRegisteredRedirect, recipientOf } from "../../../../protocol/game/redirects";
 import { GAME_KEY_SECONDS, grantGameKey } from "../../../../sdk/site/gameKey";
 import { after } from "../../../../sdk/site/layer1";
 import { Devices } from "../../account/Devices";
@@ -23,6 +24,7 @@ import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider
 interface Request {
   readonly game: HostedGame;
   readonly query: string;
+  /** The origin of the redirect URI, or its scheme if it leads to an installed app. */
   readonly origin: string;
   /** Address of the key that the game wants authorized, or null if it requests only a login. */
   readonly key: string | null;
@@ -46,13 +48,17 @@ function Checked() {
   const result = useGame(id);
   const { value: game, failure } = result;
   if (game === undefined && failure !== "UNKNOWN") return <Pending of={result} />;
+  const registered = game?.manifest.redirects ?? [];
   if (
-    `${game?.id}` !== id ||
-    !game?.manifest.redirects?.includes(redirect) ||
+    game === undefined ||
+    `${game.id}` !== id ||
+    !isRegisteredRedirect(registered, redirect) ||
+    // A key needs the registered port, because another local server, such as an IPFS gateway, may serve anyone's pages.
+    (key !== null && !registered.includes(redirect)) ||
     new URL(redirect).origin === location.origin
   )
     return <Failure problem={t("This link redirects to a page that the game has not registered. Do not trust it.")} />;
-  const [{ origin }, budget] = [new URL(redirect), asked.get("budget") ?? "0"];
+  const [origin, budget] = [recipientOf(redirect), asked.get("budget") ?? "0"];
   if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget)))
     return <Failure problem={t("This game’s login request is invalid. Contact its developer.")} />;
   if (key !== null && !hasComeFrom(origin))
@@ -92,9 +98,16 @@ function Question({ request }: { readonly request: Request }) {
   const account = connectedAccount.value && { [t("Account")]: accountText(connectedAccount.value.address) };
   const isFaulty = Boolean(rejection) || failure === "REQUEST_REJECTED";
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
+  const isWebsite = origin.startsWith("https:");
+  const recipient = { [isWebsite ? t("Website") : t("App on this device")]: origin };
   return (
     <div class="column stack">
-      <Terms of={{ [t("Game")]: localize(game.manifest).name, [t("Website")]: origin, ...account }} />
+      <Terms of={{ [t("Game")]: localize(game.manifest).name, ...recipient, ...account }} />
+      {!isWebsite && (
+        <p class="muted">
+          {t("This site cannot verify which app is asking. Continue only if you just started this game.")}
+        </p>
+      )}
       {!game.isListed && (
         <p class="muted">{t("This game is not listed on this site. Anyone can publish a game under any name.")}</p>
       )}
