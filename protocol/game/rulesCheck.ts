@@ -2,6 +2,7 @@
 import { Interface, type InterfaceAbi } from "ethers";
 import type { GameRulesAbi } from "../abi/gameRules";
 import type { FunctionName } from "../contractAbi";
+import { MAX_CALL_GAS } from "./gameCall";
 import { opcodeName } from "./opcodes";
 import { inspectCode } from "./purity";
 import { likelyCause } from "./purityCause";
@@ -39,4 +40,17 @@ export function rejectionReason(code: Uint8Array): string | undefined {
 export function describeCallGas(callGas: number): string {
   const perSecond = (WORK_RATES.gasPerMicro * MICROS) / BigInt(callGas);
   return `each call gets ${callGas} gas, so a local layer 2 can execute at most ${perSecond} such calls per second`;
+}
+
+/**
+ * Explains why a gas limit is too low for rules whose most expensive measured call used `measuredGas`, or returns
+ * undefined if it is high enough. The margin allows for states that were not measured, and for repriced opcodes.
+ */
+export function callGasProblem(callGas: number, measuredGas: number): string | undefined {
+  const minGas = Math.ceil(1.5 * measuredGas);
+  if (callGas >= minGas) return undefined;
+  return (
+    `A gas limit of ${callGas} is too low. A call used ${measuredGas} gas, and the limit must be at least 50% higher. ` +
+    (minGas > MAX_CALL_GAS ? "Make the rules cheaper." : `Raise the limit to ${minGas} or more.`)
+  );
 }

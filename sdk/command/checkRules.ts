@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
-import { describeCallGas, missingFunctions, rejectionReason } from "../../protocol/game/rulesCheck";
+import { equipmentId } from "../../protocol/game/assetId";
+import { callGasProblem, describeCallGas, missingFunctions, rejectionReason } from "../../protocol/game/rulesCheck";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { rulesOfCode } from "../rules/ruleBook";
+import { TEST_GAME_ID, testRules } from "../rules/testRules";
 import { playTrials } from "../rules/trialGames";
 
 /** A compiler artifact. Hardhat stores the bytecode as a string, and Foundry stores it in `object`. */
@@ -14,9 +16,15 @@ interface Artifact {
   readonly deployedBytecode?: string | { readonly object?: string };
 }
 
+/** The parts of a manifest that determine how a game can start. */
+interface GameTables {
+  readonly tables: readonly { readonly seats: number }[];
+  readonly items: readonly { readonly number: number }[];
+}
+
 /**
  * Checks compiled rules and returns a report of their size and gas use. Throws CommandError if the game registry would
- * reject them, or if they accept a move after a trial game has ended.
+ * reject them, if they accept a move after a trial game has ended, or if their `callGas` is too low.
  */
 export async function checkRules(path: string): Promise<string> {
   const { abi, code, callGas } = readRules(path);
@@ -32,7 +40,7 @@ export async function checkRules(path: string): Promise<string> {
   const bytes = getBytes(code);
   const reason = rejectionReason(bytes);
   if (reason !== undefined) throw new CommandError(`The game registry would reject ${path}: ${reason}`);
-  const { fault, summary } = await playTrials(await rulesOfCode(code));
+  const { gas, fault, summary } = await playTrials(await rulesOfCode(code));
   if (fault !== undefined) throw new CommandError(`${path} ${fault}`);
   const admitted = `${path} passed the rules check: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
@@ -41,7 +49,38 @@ export async function checkRules(path: string): Promise<string> {
       `The game registry would reject ${path}: callGas is ${callGas}, but must be between ${MIN_CALL_GAS} ` +
         `and ${MAX_CALL_GAS}.`,
     );
+  requireEnoughGas(path, callGas, gas);
   return `${admitted}\n${describeCallGas(callGas)}`;
+}
+
+function requireEnoughGas(path: string, callGas: number, measuredGas: number): void {
+  const problem = callGasProblem(callGas, measuredGas);
+  if (problem !== undefined)
+    throw new CommandError(`${path}: ${problem} In the template, the limit is CALL_GAS in scripts/compile.ts.`);
+}
+
+/**
+ * Checks that compiled rules can start every table size of a game, without items and with each of its items.
+ * @throws `CommandError` with the reason if they cannot, or if their `callGas` leaves too little margin.
+ */
+export async function checkTables(path: string, { tables, items }: GameTables): Promise<void> {
+  const { abi, code, callGas = MAX_CALL_GAS } = readRules(path);
+  const [rules, setup] = [await testRules({ abi, callGas, deployedBytecode: code }), new Uint8Array()];
+  for (const { seats } of tables) {
+    for (const item of [0n, ...items.map(({ number }) => equipmentId(TEST_GAME_ID, number))]) {
+      const meter = { used: 0n };
+      const started =
+        items.length > 0
+          ? rules.startWithItems(setup, Array<bigint>(seats).fill(item), meter)
+          : rules.start(setup, BigInt(seats), meter);
+      await started.catch(({ message }: Error) => {
+        throw new CommandError(
+          `game.json lists a table with ${seats} seats, but ${message} Remove the table, or change the rules.`,
+        );
+      });
+      requireEnoughGas(path, callGas, Number(meter.used));
+    }
+  }
 }
 
 /**

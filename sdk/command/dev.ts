@@ -41,8 +41,9 @@ export async function dev(
       if (isUncompiled) await promisify(exec)("npm run --silent compile", { cwd: folder });
       isUncompiled = false;
       const { source, manifest, files } = await packGame(folder);
-      const { code, callGas } = readRules(join(folder, source.contract));
-      [game, board] = [{ manifest, code, callGas }, files.get(manifest.board.cid) as Uint8Array];
+      const { abi, code, callGas } = readRules(join(folder, source.contract));
+      game = { manifest, compiled: { abi, callGas, deployedBytecode: code } };
+      board = files.get(manifest.board.cid) as Uint8Array;
     } catch (error) {
       game = { problem: (error as Error).message };
       say((error as Error).message);

@@ -1,12 +1,10 @@
 /* The preview page of `cos-gamenet dev`. Menu choices are stored in the query string, so they survive a reload. */
 import { equipmentId } from "../../protocol/game/assetId";
-import { withGameId } from "../../protocol/game/ownItems";
 import { frameBoard, type Frame } from "../board/frame";
 import { LocalTable } from "../board/localTable";
-import { rulesOfCode } from "../rules/ruleBook";
+import { TEST_GAME_ID, explainedRules } from "../rules/testRules";
 import type { DevGame } from "./devGame";
 
-const GAME_ID = 1;
 const STYLE = `:root { color-scheme: light dark; font-family: system-ui } form, main { display: flex; flex-wrap: wrap; gap: 1rem }
   iframe { display: block; width: 358px; height: 440px; margin-top: 0.5rem; border: 1px solid; border-radius: 1rem }`;
 
@@ -35,9 +33,12 @@ function menu(parent: Element, name: string, options: readonly (readonly [value:
 async function show(): Promise<void> {
   const game = (await (await fetch("/game")).json()) as DevGame;
   if ("problem" in game) return void add(document.body, "pre", game.problem);
-  const { manifest, code, callGas } = game;
+  const { manifest, compiled } = game;
   document.title = add(document.body, "h1", manifest.name).textContent;
-  const [form, status, main] = [add(document.body, "form"), add(document.body, "p"), add(document.body, "main")];
+  const [form, status, failure] = [add(document.body, "form"), add(document.body, "p"), add(document.body, "p")];
+  const main = add(document.body, "main");
+  failure.role = "alert";
+  const rules = await explainedRules(compiled, ({ message }) => void (failure.textContent = message));
   const seats = Number(
     menu(
       form,
@@ -62,12 +63,13 @@ async function show(): Promise<void> {
         ["", "person"],
         ["bot", "bot"],
       ]) !== "";
-    const owned = manifest.items.map((item) => [equipmentId(GAME_ID, item.number), item.name] as const);
+    const owned = manifest.items.map((item) => [equipmentId(TEST_GAME_ID, item.number), item.name] as const);
     if (seat < seats) items.push(BigInt(owned.length > 0 && menu(box, `Item ${seat + 1}`, [[0, "none"], ...owned])));
     const frame = Object.assign(document.createElement("iframe"), { title: name });
     const framed = frameBoard(frame as Frame, {
       ...{ url: "/board", isBot, language },
       async play(move) {
+        failure.textContent = "";
         const error = seat < seats ? await table?.play(seat, move) : "BUSY";
         if (error !== undefined) status.textContent = `${name}: move ${move.move} was rejected (${error})`;
         return error;
@@ -76,15 +78,14 @@ async function show(): Promise<void> {
     box.append(frame);
     return framed;
   });
-  const table = await LocalTable.start(await rulesOfCode(withGameId(code, GAME_ID), callGas), items, (positions) => {
+  const table = await LocalTable.start(rules, items, (positions) => {
     const [first] = positions as [(typeof positions)[number]];
     status.textContent = `State ${first.state}${first.shares ? `. Game over, with shares ${first.shares.join(" : ")}` : ""}`;
     boards.forEach((board, seat) =>
       board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
     );
   });
-  if (table === undefined)
-    status.textContent = "The rules could not start a game for this table. Check start, startWithItems and callGas.";
+  if (table === undefined) status.textContent = "The rules could not start a game for this table.";
 }
 
 add(document.head, "style", STYLE);

@@ -15,8 +15,7 @@ export function testFor(template: string, name: string): string {
   return template
     .replace('import { before, describe, it } from "node:test";\n', "")
     .replace("cos-gamenet/rules", "../../sdk/exports/rules")
-    .replace("{ deployedBytecode, callGas }", "{ deployedBytecode }")
-    .replace("callGas);", "25_000); // The gas of each call: --call-gas of game:register.")
+    .replace("(compiled);", "({ ...compiled, callGas: 25_000 }); // The gas of each call: --call-gas of game:register.")
     .replace("build/MyGame.json", "artifacts/contracts/games/MyGame.sol/MyGame.json")
     .replaceAll(TEMPLATE_CONTRACT, name);
 }

@@ -4,11 +4,10 @@ import { creationOf, withGameId } from "../../protocol/game/ownItems";
 import { ContractClient } from "../chain/contractClient";
 import { uploadFiles } from "../files/uploadFiles";
 import { ASSET, RollupClient } from "../layer2/rollupClient";
-import { rulesOfCode } from "../rules/ruleBook";
 import { apiOf } from "../site/siteL2";
-import { checkRules, readRules } from "./checkRules";
+import { checkRules, checkTables, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
-import { GAME_FILE, packGame, type PackedGame } from "./packGame";
+import { packGame, type PackedGame } from "./packGame";
 import { notePublished, publishedIn, waitFor, type Studio } from "./studio";
 
 /** The values that the game should have in the registry. */
@@ -74,18 +73,7 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
   const { code, callGas } = readRules(path);
   if (callGas === undefined)
     throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
-  const rules = await rulesOfCode(code, callGas);
-  for (const { seats } of manifest.tables) {
-    const [setup, hasItems] = [new Uint8Array(), manifest.items.length > 0];
-    const state = await (hasItems
-      ? rules.startWithItems(setup, Array<bigint>(seats).fill(0n))
-      : rules.start(setup, BigInt(seats)));
-    if (state === undefined)
-      throw new CommandError(
-        `${GAME_FILE} lists a table with ${seats} seats, but the rules' ${hasItems ? "startWithItems" : "start"} ` +
-          "function rejects it. Remove the table, or change the rules.",
-      );
-  }
+  await checkTables(path, manifest);
   return { code, callGas, rakeBps: source.rakeBps };
 }
 

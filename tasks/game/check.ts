@@ -1,7 +1,7 @@
 import { getBytes, hexlify, isHexString, type InterfaceAbi } from "ethers";
 import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { describeCallGas, missingFunctions } from "../../protocol/game/rulesCheck";
+import { callGasProblem, describeCallGas, missingFunctions } from "../../protocol/game/rulesCheck";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
@@ -48,8 +48,8 @@ task("game:check", "Checks whether the registry would accept a game's rules cont
     if (fault !== undefined) throw new TaskError(`${args.rules} ${fault}`);
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
-    if (callGas < needed)
-      throw new TaskError(`--call-gas ${callGas}: the limit is too low. A call in a trial game needs ${needed} gas.`);
+    const problem = callGasProblem(callGas, needed);
+    if (problem !== undefined) throw new TaskError(`--call-gas ${callGas}: ${problem}`);
     if (args.quiet !== true) {
       console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
       console.log(summary);

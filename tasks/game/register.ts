@@ -9,7 +9,7 @@ import { withCommonParams, type BuildArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
 import { compiledRules, openGames } from "./openGames";
 import { requireAdmitted } from "./purity";
-import { parseCallGas } from "./callGas";
+import { parseCallGas, requireEnoughGas } from "./callGas";
 
 interface RegisterArgs extends BuildArgs {
   readonly rules?: string;
@@ -61,7 +61,7 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
         `--expect is ${args.expect}, but the next game gets the number ${next}. The game was not registered.`,
       );
     }
-    const rules = await rulesOf(session, args);
+    const rules = await rulesOf(session, args, callGas);
     const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas per call`;
     const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri, next]);
     const to = await registry.getAddress();
@@ -76,10 +76,15 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
  * Returns the address of the rules contract. With `--contract`, it first deploys the rules if they are not on chain
  * yet. The deployment uses the CREATE2 proxy, so repeating the task never creates a second contract.
  */
-async function rulesOf(session: Session, args: RegisterArgs): Promise<string> {
-  if (args.rules !== undefined) return parseAccount("rules", args.rules);
+async function rulesOf(session: Session, args: RegisterArgs, callGas: number): Promise<string> {
+  if (args.rules !== undefined) {
+    const deployed = parseAccount("rules", args.rules);
+    await requireEnoughGas(await session.provider.getCode(deployed), callGas);
+    return deployed;
+  }
   const { contractName, bytecode, deployedBytecode } = await compiledRules(session.hre, args.contract ?? "");
   requireAdmitted(contractName, getBytes(deployedBytecode));
+  await requireEnoughGas(deployedBytecode, callGas);
   const address = create2Address(ZeroHash, bytecode);
   if ((await session.provider.getCode(address)) === "0x") {
     await submit(session, `Deploy ${contractName} to ${address}`, create2Call(ZeroHash, bytecode));

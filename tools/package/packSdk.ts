@@ -22,6 +22,7 @@ const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
 /** The Solidity files that a game's rules contract imports. */
 const CONTRACTS = [
   "game/IGame.sol",
+  "game/IGameAchievements.sol",
   "game/IGameItems.sol",
   "game/libraries/GameErrors.sol",
   "game/libraries/OwnItems.sol",

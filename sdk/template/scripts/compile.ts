@@ -31,6 +31,7 @@ const { contracts, errors = [] } = JSON.parse(solc.compile(JSON.stringify(input)
 for (const { formattedMessage } of errors) console.error(formattedMessage);
 if (errors.some(({ severity }: { severity: string }) => severity === "error")) process.exit(1);
 
+if (!contracts[SOURCE].MyGame) throw new Error(`${SOURCE} has no contract MyGame. Rename it in this script too.`);
 const { abi, evm } = contracts[SOURCE].MyGame;
 const compiled = { abi, deployedBytecode: `0x${evm.deployedBytecode.object}` };
 mkdirSync("build", { recursive: true });

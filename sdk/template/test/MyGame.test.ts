@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { before, describe, it } from "node:test";
-import { rulesOfCode, type Rules } from "cos-gamenet/rules";
+import { testRules, type TestRules } from "cos-gamenet/rules";
 
 const ALICE = 0;
 const BOB = 1;
@@ -12,15 +12,15 @@ const table = (turn: number, stones: number): Uint8Array => Uint8Array.of(turn, 
 /** The same after the player has missed the deadline. */
 const late = (turn: number, stones: number): Uint8Array => Uint8Array.of(turn, stones, 1);
 
-/** The compiled rules answer as they do on chain; their answer is undefined if the contract reverts. */
+/** The compiled rules run as they do on chain. A call that fails throws an error that names the reason. */
 describe("MyGame", () => {
-  let rules: Rules;
-  const take = (state: Uint8Array, player: number, stones: number): Promise<Uint8Array | undefined> =>
+  let rules: TestRules;
+  const take = (state: Uint8Array, player: number, stones: number): Promise<Uint8Array> =>
     rules.play(state, BigInt(player), Uint8Array.of(stones));
 
   before(async () => {
-    const { deployedBytecode, callGas } = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
-    rules = await rulesOfCode(deployedBytecode, callGas);
+    const compiled = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
+    rules = await testRules(compiled);
   });
 
   it("begins with 21 stones, and Alice moves first", async () => {
@@ -28,8 +28,8 @@ describe("MyGame", () => {
   });
 
   it("is for two players, and has no options", async () => {
-    assert.equal(await rules.start(NO_SETUP, 3n), undefined);
-    assert.equal(await rules.start(Uint8Array.of(1), 2n), undefined);
+    await assert.rejects(rules.start(NO_SETUP, 3n), { reason: "PlayersOutOfRange" });
+    await assert.rejects(rules.start(Uint8Array.of(1), 2n), { reason: "IllegalSetup" });
   });
 
   it("lets a player take one, two or three stones, and then it is the other one's turn", async () => {
@@ -40,24 +40,24 @@ describe("MyGame", () => {
     assert.equal(await rules.turn(table(BOB, 10)), 1n);
   });
 
-  it("refuses other numbers, more stones than there are, and a move out of turn", async () => {
-    assert.equal(await take(table(ALICE, 10), ALICE, 0), undefined);
-    assert.equal(await take(table(ALICE, 10), ALICE, 4), undefined);
-    assert.equal(await take(table(ALICE, 2), ALICE, 3), undefined);
-    assert.equal(await take(table(ALICE, 10), BOB, 1), undefined);
+  it("rejects other numbers, more stones than there are, and a move out of turn", async () => {
+    await assert.rejects(take(table(ALICE, 10), ALICE, 0), { reason: "IllegalMove" });
+    await assert.rejects(take(table(ALICE, 10), ALICE, 4), { reason: "IllegalMove" });
+    await assert.rejects(take(table(ALICE, 2), ALICE, 3), { reason: "IllegalMove" });
+    await assert.rejects(take(table(ALICE, 10), BOB, 1), { reason: "NotYourTurn" });
   });
 
   it("gives the pot to the player who takes the last stone", async () => {
     const over = await take(table(BOB, 2), BOB, 2);
     assert.deepEqual(over, table(ALICE, 0));
     assert.deepEqual(await rules.outcome(table(ALICE, 0), 2n), { over: true, shareBps: [0n, 10_000n] });
-    assert.equal(await take(table(ALICE, 0), ALICE, 1), undefined);
+    await assert.rejects(take(table(ALICE, 0), ALICE, 1), { reason: "GameIsOver" });
   });
 
   it("gives the pot to the other player if one is late", async () => {
     assert.deepEqual(await rules.expire(table(BOB, 5)), late(BOB, 5));
     assert.deepEqual(await rules.outcome(late(BOB, 5), 2n), { over: true, shareBps: [10_000n, 0n] });
-    assert.equal(await rules.expire(late(BOB, 5)), undefined);
+    await assert.rejects(rules.expire(late(BOB, 5)), { reason: "GameIsOver" });
   });
 
   it("lets a player resign by an empty move, also out of turn", async () => {
@@ -65,9 +65,9 @@ describe("MyGame", () => {
     assert.deepEqual(await rules.outcome(late(BOB, 21), 2n), { over: true, shareBps: [10_000n, 0n] });
   });
 
-  it("refuses states that no game leads to", async () => {
+  it("rejects states that no game leads to", async () => {
     for (const state of [table(2, 5), table(ALICE, 22), table(BOB, 21), late(ALICE, 0), Uint8Array.of(0, 5)]) {
-      assert.equal(await rules.turn(state), undefined);
+      await assert.rejects(rules.turn(state), { reason: "IllegalState" });
     }
   });
 });

@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { artifacts } from "hardhat";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
-import { checkRules } from "../../../sdk/command/checkRules";
+import { checkRules, checkTables } from "../../../sdk/command/checkRules";
 import { CommandError } from "../../../sdk/command/commandError";
+import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { playTrials } from "../../../sdk/rules/trialGames";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("cos-gamenet check", () => {
@@ -21,7 +23,7 @@ describe("cos-gamenet check", () => {
     writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
     return checkRules(file);
   };
-  const rejectionOf = (work: Promise<string>): Promise<string> =>
+  const rejectionOf = (work: Promise<unknown>): Promise<string> =>
     work.then(
       () => expect.fail("the rules were admitted"),
       (error: unknown) => {
@@ -43,6 +45,25 @@ describe("cos-gamenet check", () => {
     for (const callGas of [9_999, 1_000_001]) {
       await rejection({ deployedBytecode: code, callGas });
     }
+  });
+
+  it("rejects a gas limit below one and a half times the most expensive call", async () => {
+    const dice = await artifacts.readArtifact("LiarsDice");
+    const minGas = Math.ceil(1.5 * (await playTrials(await rulesOfCode(dice.deployedBytecode))).gas);
+    await check({ ...dice, callGas: minGas });
+    expect(await rejection({ ...dice, callGas: minGas - 1 })).to.contain(`${minGas}`);
+  });
+
+  it("names the error with which the rules reject a listed table, and measures starts with items", async () => {
+    const [heist, meter] = [await artifacts.readArtifact("Heist"), { used: 0n }];
+    const start = (seats: number, callGas: number): Promise<void> => {
+      writeFileSync(file, JSON.stringify({ ...heist, callGas }));
+      return checkTables(file, { tables: [{ seats }], items: [{ number: 1 }] });
+    };
+    await start(2, 40_000);
+    expect(await rejectionOf(start(3, 40_000))).to.contain("PlayersOutOfRange(3, 2, 2)");
+    await (await rulesOfCode(heist.deployedBytecode)).startWithItems(new Uint8Array(), [0n, 0n], meter);
+    await rejectionOf(start(2, Math.floor(1.4 * Number(meter.used))));
   });
 
   it("fails rules that accept a move after the end", async () => {

@@ -22,11 +22,12 @@ describe("game:check [gas]", () => {
     expect(await check(await rules.getAddress())).to.equal(size);
   });
 
-  it("refuses less gas for a call than a trial game needs", async () => {
+  it("rejects a gas limit below one and a half times what a trial game needs", async () => {
     const { address: rules, gas } = await deployFurnace(5);
     const withGas = (callGas: number) => hre.run("game:check", { rules, callGas: `${callGas}`, quiet: true });
-    await withGas(gas);
-    expect(await errorMessageOf(withGas(gas - 1))).to.contain(`${gas}`);
+    const minGas = Math.ceil(1.5 * gas);
+    await withGas(minGas);
+    expect(await errorMessageOf(withGas(minGas - 1))).to.contain(`${gas}`);
   });
 
   it("fails rules that accept a move after the end, and none of the samples", async () => {

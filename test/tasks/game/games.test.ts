@@ -102,6 +102,8 @@ describe("tasks of games", () => {
     const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
+    const starved = run(file, "game:register", { callGas: "10000", noCompile: true, contract: "LiarsDice" });
+    expect(await errorMessageOf(starved)).to.contain("--call-gas 10000");
     expect(await register({})).to.contain("--rules or --contract");
     expect(await register({ rules: token, contract: "TicTacToe" })).to.contain("--rules or --contract");
     expect(await register({ rules: token })).to.contain("Impure code");
