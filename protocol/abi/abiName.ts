@@ -56,6 +56,7 @@ export type AbiName =
   | "Slashing"
   | "StakeGovernor"
   | "StateChannels"
+  | "StudioRevenue"
   | "SwapFactory"
   | "SwapPair"
   | "SwapReserves"

@@ -56,6 +56,7 @@ import type { SessionExecutorAbi } from "./sessionExecutor";
 import type { SlashingAbi } from "./slashing";
 import type { StakeGovernorAbi } from "./stakeGovernor";
 import type { StateChannelsAbi } from "./stateChannels";
+import type { StudioRevenueAbi } from "./studioRevenue";
 import type { SwapFactoryAbi } from "./swapFactory";
 import type { SwapPairAbi } from "./swapPair";
 import type { SwapReservesAbi } from "./swapReserves";
@@ -127,6 +128,7 @@ export interface Abis {
   Slashing: SlashingAbi;
   StakeGovernor: StakeGovernorAbi;
   StateChannels: StateChannelsAbi;
+  StudioRevenue: StudioRevenueAbi;
   SwapFactory: SwapFactoryAbi;
   SwapPair: SwapPairAbi;
   SwapReserves: SwapReservesAbi;

@@ -19,7 +19,12 @@ export interface HostedGame {
   readonly manifest: Manifest;
   /** True if the site's operator has listed this manifest. Unlisted games can be opened by link, without wagers. */
   readonly isListed: boolean;
+  /** The IDs of all versions of the game, oldest first. It is absent if there is only one. Items belong to the first. */
+  readonly versions?: readonly number[] | undefined;
 }
+
+/** Returns the ID of a game's first version, which is part of the IDs of its items. */
+export const firstIdOf = ({ id, versions }: HostedGame): number => versions?.[0] ?? id;
 
 /** A hosted game together with its rules, as returned by `GET /games/{path or ID}`. */
 export interface GameWithRules extends HostedGame {

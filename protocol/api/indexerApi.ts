@@ -386,7 +386,13 @@ export type GameResult = z.infer<typeof resultSchema>;
 export const ratingSchema = z.object({ gameId: count, owner: address, rating: count, games: count, wins: count });
 export type Rating = z.infer<typeof ratingSchema>;
 
-export const playerSchema = z.object({ ratings: z.array(ratingSchema) });
+export const playerSchema = z.object({
+  ratings: z.array(
+    ratingSchema.extend({
+      versions: z.array(count).optional().describe("IDs of all versions of the game, which share this rating."),
+    }),
+  ),
+});
 export type Player = z.infer<typeof playerSchema>;
 
 export const scoreSchema = z.object({
@@ -415,6 +421,26 @@ const questSchema = z
   })
   .describe("A quest of `GameQuests`.");
 export type IndexedQuest = z.infer<typeof questSchema>;
+
+/** The maximum number of games in one request to `/api/versions`. */
+export const MAX_VERSION_QUERIES = 100;
+
+export const gameStatsSchema = z.object({
+  players: count.describe("Addresses that have finished a table, not counting the site's bots."),
+  tables: count.describe("Layer 2 tables that were played to the end."),
+  itemsSold: amount.describe("Quantity of the game's items that was bought on layer 2, including resales."),
+  salesWei: amount.describe("What buyers paid for those items in the native token, in wei."),
+});
+export type GameStats = z.infer<typeof gameStatsSchema>;
+
+export const collectionSchema = z.object({
+  index: count.describe("Index of the withdrawal's leaf."),
+  asset: count,
+  fees: amount.describe("The rake or the marketplace's fees, before they are shared."),
+  royalties: amount,
+  item: amount.optional().describe("ID of the item whose market has earned this. It is absent for a rake."),
+});
+export type Collection = z.infer<typeof collectionSchema>;
 
 export const questsSchema = z.object({
   quests: z.array(questSchema),

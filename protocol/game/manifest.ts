@@ -4,6 +4,8 @@ import { SECURE_URL, isRedirectUri } from "./redirects";
 
 /** The maximum size of each kind of file in a published game, in bytes. */
 export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
+/** The maximum number of items in a manifest. */
+export const MAX_ITEMS = 32;
 
 /**
  * Matches text without bidirectional control characters. Such a character in a name could reverse the price or game ID
@@ -30,7 +32,7 @@ const translated = <Texts extends z.ZodType>(each: Texts) => z.record(z.string()
 
 /**
  * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
- * `ipfs://<cid>`.
+ * `ipfs://<cid>`. See `gameUri`.
  */
 export const manifestSchema = texts.extend({
   translations: translated(texts),
@@ -71,7 +73,7 @@ export const manifestSchema = texts.extend({
         translations: translated(itemTexts),
       }),
     )
-    .max(32)
+    .max(MAX_ITEMS)
     .default([]),
   /** The game's achievements, in the order of their bits in `IGameAchievements`, starting at bit 0. */
   achievements: z

@@ -21,3 +21,14 @@ export function ratingsAfter(
     return Math.round(own + (K * gains.reduce((sum, gain) => sum + gain)) / (ratings.length - 1));
   });
 }
+
+/** A player's rating in one game, which all of the game's versions share. */
+interface GameRating {
+  readonly gameId: number;
+  readonly rating: number;
+  readonly versions?: readonly number[] | undefined;
+}
+
+/** Returns a player's rating in any version of a game, or `FIRST_RATING` if they have none. */
+export const ratingIn = (ratings: readonly GameRating[], id: number): number =>
+  ratings.find(({ gameId, versions }) => gameId === id || versions?.includes(id))?.rating ?? FIRST_RATING;

@@ -1,7 +1,9 @@
 #!/usr/bin/env node
 import { realpathSync } from "node:fs";
 import { dirname } from "node:path";
+import { createInterface } from "node:readline";
 import { Command, InvalidArgumentError } from "commander";
+import { ZeroAddress, getAddress, isAddress } from "ethers";
 import { SdkError } from "../errors";
 import { printable } from "../printable";
 import { ServerError } from "../site/server";
@@ -10,10 +12,12 @@ import { checkRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import { createGame } from "./createGame";
 import { dev } from "./dev";
+import { earnings } from "./earnings";
 import { readGameFile } from "./packGame";
 import { publish } from "./publish";
+import { publishedVersions } from "./published";
 import { stockShop } from "./stockShop";
-import { MAX_SPEND, keyOf, publishedIn, withStudio, type Studio } from "./studio";
+import { MAX_SPEND, keyOf, withStudio, type Studio } from "./studio";
 
 /** The installed package's `dist` folder, which contains this file and is next to `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
@@ -24,6 +28,11 @@ interface SiteOptions {
   readonly site: string;
   readonly rpc?: string;
   readonly spend?: string;
+}
+
+interface GameOptions extends SiteOptions {
+  readonly game?: number;
+  readonly isReadOnly?: boolean;
 }
 
 function url(text: string): string {
@@ -41,6 +50,21 @@ function parseSpendLimit(text: string): string {
   throw new InvalidArgumentError("Expected an amount, such as 0.2.");
 }
 
+function parseRecipient(text: string): string {
+  if (text.startsWith("0x") && isAddress(text) && text !== ZeroAddress) return getAddress(text);
+  throw new InvalidArgumentError("Expected an address with a valid checksum. Copy it from your wallet.");
+}
+
+/** Asks a question in the terminal. Without a terminal, the answer is no. */
+async function confirm(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) return false;
+  process.stdout.write(`${question} [y/N] `);
+  const lines = createInterface(process.stdin);
+  const { value = "" } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return /^y(es)?$/i.test(value.trim());
+}
+
 const program = new Command("cos-gamenet").description("Create, test and publish games for COS GameNet.");
 const atSite = (name: string, description: string): Command =>
   program
@@ -56,8 +80,19 @@ const onChain = (name: string, description: string): Command =>
       parseSpendLimit,
       MAX_SPEND,
     );
-const asStudio = (options: SiteOptions, work: (studio: Studio) => Promise<unknown>): Promise<void> =>
-  withStudio({ ...options, say, key: keyOf(HERE, say) }, work).then(() => undefined);
+const forGame = (name: string, description: string): Command =>
+  onChain(name, description).option("--game <number>", "game ID (default: the newest ID in published.json)", whole);
+
+/** Connects to the site as the studio, and runs `work` for a game that has already been published. */
+const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) => Promise<void>): Promise<void> =>
+  withStudio({ ...options, say, key: keyOf(HERE, say, false) }, async (studio) => {
+    const id = options.game ?? (await publishedVersions(studio, HERE)).at(-1);
+    if (id === undefined)
+      throw new CommandError(
+        "This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.",
+      );
+    return work(studio, id);
+  });
 
 program
   .command("create <folder>")
@@ -78,18 +113,20 @@ program
 onChain(
   "publish",
   "deploy and register the game in this folder, list it on layer 2 and upload its files (safe to rerun)",
-).action((options: SiteOptions) => asStudio(options, (studio) => publish(studio, HERE)));
-onChain("items", "mint the items in game.json, offer them for sale on layer 2 and create the quests (safe to rerun)")
-  .option("--game <number>", "game ID (default: the ID that publish saved in published.json)", whole)
-  .action(({ game, ...options }: SiteOptions & { readonly game?: number }) =>
-    asStudio(options, (studio) => {
-      const id = game ?? publishedIn(HERE)[studio.network.id];
-      if (id === undefined)
-        throw new CommandError(
-          "This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.",
-        );
-      return stockShop(studio, id, readGameFile(HERE));
-    }),
+)
+  .option("--yes", "register changed rules as a new version without asking")
+  .action(async ({ yes, ...options }: SiteOptions & { readonly yes?: true }) => {
+    const key = keyOf(HERE, say, true);
+    await withStudio({ ...options, say, key }, (studio) => publish(studio, HERE, async (text) => yes ?? confirm(text)));
+  });
+forGame(
+  "items",
+  "mint the items in game.json, offer them for sale on layer 2 and create the quests (safe to rerun)",
+).action((options: GameOptions) => withGame(options, (studio, id) => stockShop(studio, id, readGameFile(HERE))));
+forGame("earnings", "show the game's players, tables, sales and income, and optionally withdraw it (safe to rerun)")
+  .option("--to <address>", "pay out what is available to this address, and start withdrawing the rest", parseRecipient)
+  .action((options: GameOptions & { readonly to?: string }) =>
+    withGame({ ...options, isReadOnly: options.to === undefined }, (studio, id) => earnings(studio, id, options.to)),
   );
 atSite(
   "bridge <game>",

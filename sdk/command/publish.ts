@@ -1,14 +1,19 @@
 import { join } from "node:path";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { equipmentId } from "../../protocol/game/assetId";
+import { MAX_ITEMS } from "../../protocol/game/manifest";
 import { creationOf, withGameId } from "../../protocol/game/ownItems";
+import { MAX_VERSIONS, gameUri } from "../../protocol/game/versions";
 import { ContractClient } from "../chain/contractClient";
+import type { SdkError } from "../errors";
 import { uploadFiles } from "../files/uploadFiles";
 import { ASSET, RollupClient } from "../layer2/rollupClient";
 import { apiOf } from "../site/siteL2";
 import { checkRules, checkTables, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
-import { packGame, type PackedGame } from "./packGame";
-import { notePublished, publishedIn, waitFor, type Studio } from "./studio";
+import { GAME_FILE, packGame, type PackedGame } from "./packGame";
+import { publishedVersions, requireDeveloper, saveVersions, versionsAt } from "./published";
+import { waitFor, type Studio } from "./studio";
 
 /** The values that the game should have in the registry. */
 interface Rules {
@@ -17,31 +22,27 @@ interface Rules {
   readonly rakeBps: number;
 }
 
+/** The parts of a game that its registration depends on. */
+interface Release extends Rules, Pick<PackedGame, "cid"> {
+  readonly manifest: { readonly items: readonly { readonly number: number }[] };
+}
+
+type Registrar = Pick<Studio, "wallet" | "registry" | "assets" | "say"> & {
+  readonly network: Pick<Studio["network"], "id">;
+};
+
+/** Asks the developer a question, and resolves to true if they agree. */
+export type Confirm = (question: string) => Promise<boolean>;
+
 /**
  * Deploys and registers the game in `folder`, lists it on layer 2 and uploads its files, skipping steps that are already
- * done. Registered rules are immutable, so changed rules are published as a new game. Returns the game ID.
+ * done. Registered rules are immutable, so changed rules are registered as a new version if `confirm` agrees. Returns the
+ * ID of the published version.
  */
-export async function publish(studio: Studio, folder: string): Promise<number> {
-  const { server, network, provider, wallet, registry, contracts, say } = studio;
+export async function publish(studio: Studio, folder: string, confirm: Confirm = async () => false): Promise<number> {
+  const { server, network, provider, wallet, contracts, say } = studio;
   const game = await packGame(folder);
-  const [rules, uri] = [await rulesOf(folder, game), `ipfs://${game.cid}`];
-  let id = publishedIn(folder)[network.id];
-  if (id === undefined || !(await isRegistered(studio, id, rules))) {
-    id = Number(await registry.read("gameCount", [])) + 1;
-    const deployed = await (await wallet.sendTransaction({ data: creationOf(withGameId(rules.code, id)) })).wait();
-    if (!deployed?.contractAddress)
-      throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
-    // Save the ID first, in case the registration succeeds but its response is lost.
-    notePublished(folder, network, id);
-    await registry.write(wallet, "registerGame", [deployed.contractAddress, rules.rakeBps, rules.callGas, uri, id]);
-    say(`Registered the game with ID ${id}.`);
-  } else if ((await registry.read("metadataOf", [id])) !== uri) {
-    await registry.write(wallet, "setMetadata", [id, uri]);
-    say(
-      `Updated the manifest of game ${id}. Sites that listed the previous manifest will not offer wagers ` +
-        "until they list the new one.",
-    );
-  }
+  const { id, firstId } = await register(studio, folder, { ...game, ...(await rulesOf(folder, game)) }, confirm);
   const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
   if (!(await vault.read("isListed", [id, ASSET.BNB])))
     await new RollupClient({ rollup: network.rollup, vault: vault.address }, provider).listGame(
@@ -59,9 +60,13 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
   await waitFor("the game to appear on layer 2", async () =>
     (await apiOf(server).games()).some((each) => each.gameId === gameId),
   );
+  if (id !== firstId) {
+    await waitFor("the site to index the new version", async () => (await versionsAt(server, id))[0] === firstId);
+    say(`If the site lists an earlier version, the link leads there until it lists ${server.origin}/play/${id}.`);
+  }
   if (network.filesOrigin === undefined)
     say("This site serves only its sample games. Ask its operator to set filesOrigin, so that players can open yours.");
-  say(`Play it at ${server.origin}/play/${id}`);
+  say(`Play it at ${server.origin}/play/${firstId}`);
   say(`To enable wagers, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
   return id;
 }
@@ -77,21 +82,64 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
   return { code, callGas, rakeBps: source.rakeBps };
 }
 
-async function isRegistered(
-  { registry, provider, wallet }: Studio,
-  id: number,
-  { code, callGas, rakeBps }: Rules,
-): Promise<boolean> {
-  if (id > Number(await registry.read("gameCount", []))) return false;
-  const { rules, rakeBps: rake, callGas: gas, retired: isRetired, developer } = await registry.read("gameOf", [id]);
-  if (
-    (await provider.getCode(rules)) !== withGameId(code, id) ||
-    `${[rake, gas, isRetired]}` !== `${[rakeBps, callGas, false]}`
-  )
-    return false;
-  if (developer === wallet.address) return true;
-  throw new CommandError(
-    `Game ${id} belongs to ${developer}. Use that account's key, or delete published.json to publish it as ` +
-      "a new game.",
+/** Brings the registry up to date with a game, and returns the IDs of its current version and its first version. */
+export async function register(studio: Registrar, folder: string, game: Release, confirm: Confirm) {
+  const { wallet, registry, say } = studio;
+  const versions = await publishedVersions(studio, folder);
+  const [firstId, lastId] = [versions[0], versions.at(-1)];
+  if (firstId !== undefined && lastId !== undefined) {
+    await requireDeveloper(studio, firstId);
+    await requireItemsKept(studio, firstId, game);
+    if (await isRegistered(studio, lastId, { ...game, code: withGameId(game.code, firstId) })) {
+      await updateManifest(studio, lastId, gameUri(game.cid, lastId === firstId ? undefined : firstId));
+      return { id: lastId, firstId };
+    }
+    if (versions.length >= MAX_VERSIONS)
+      throw new CommandError(
+        `A game can have ${MAX_VERSIONS} versions. Delete published.json to publish a separate game.`,
+      );
+    say(
+      `The rules, callGas or rakeBps differ from those of game ${lastId}, or it is retired. A new version keeps the ` +
+        "game's link, items, shop and ratings, but cannot have quests.",
+    );
+    if (!(await confirm(`Register version ${versions.length + 1} permanently?`)))
+      throw new CommandError("Nothing was published. To register a new version without being asked, add --yes.");
+  }
+  const id = Number(await registry.read("gameCount", [])) + 1;
+  const creation = creationOf(withGameId(game.code, firstId ?? id));
+  const rules = (await (await wallet.sendTransaction({ data: creation })).wait())?.contractAddress;
+  if (!rules)
+    throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
+  saveVersions(studio, folder, [...versions, id]);
+  await registry.write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id]);
+  say(`Registered version ${versions.length + 1} of the game with ID ${id}.`);
+  return { id, firstId: firstId ?? id };
+}
+
+/** Throws if an item of the shop is missing from the manifest, because its owners could no longer use or sell it. */
+async function requireItemsKept({ assets }: Registrar, firstId: number, { manifest }: Release): Promise<void> {
+  for (let number = Math.min(MAX_ITEMS, Number(await assets.read("itemCount", [firstId]))); number > 0; number--) {
+    if (manifest.items.some((item) => item.number === number)) continue;
+    // Items of other kinds, which only the Hardhat tasks define, have other IDs and are never in a manifest.
+    const item = await assets.read("itemOf", [equipmentId(firstId, number)]).catch((error: SdkError) => {
+      if (error.code !== "CHAIN_REVERTED") throw error;
+    });
+    if (item !== undefined)
+      throw new CommandError(`Item ${number} is in the shop, so ${GAME_FILE} must keep listing it.`);
+  }
+}
+
+async function updateManifest({ registry, wallet, say }: Registrar, id: number, uri: string): Promise<void> {
+  if ((await registry.read("metadataOf", [id])) === uri) return;
+  await registry.write(wallet, "setMetadata", [id, uri]);
+  say(
+    `Updated the manifest of game ${id}. Sites that listed the previous manifest will not offer wagers ` +
+      "until they list the new one.",
   );
+}
+
+async function isRegistered({ registry }: Registrar, id: number, wanted: Rules): Promise<boolean> {
+  const { rules, rakeBps, callGas, retired } = await registry.read("gameOf", [id]);
+  if (retired || Number(rakeBps) !== wanted.rakeBps || Number(callGas) !== wanted.callGas) return false;
+  return (await registry.provider.getCode(rules)) === wanted.code;
 }

@@ -1,5 +1,6 @@
 import { parseEther } from "ethers";
 import { KIND, equipmentId } from "../../protocol/game/assetId";
+import { firstIdIn } from "../../protocol/game/versions";
 import type { L2Account } from "../layer2/l2Account";
 import { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
@@ -21,14 +22,16 @@ type Item = GameSource["items"][number];
 /**
  * Defines a game's items, mints their stock, deposits it to layer 2, offers it for sale and creates the quests, skipping
  * steps that are already done. The wallet must be the game's developer or operator. An item's supply cap is permanently
- * set to its stock plus its quest rewards.
+ * set to its stock plus its quest rewards. Items always belong to the game's first version.
  */
-export async function stockShop(studio: Studio, gameId: number, { items, quests }: GameSource): Promise<void> {
+export async function stockShop(studio: Studio, versionId: number, { items, quests }: GameSource): Promise<void> {
   const { server, network, provider, wallet, assets, contracts, say } = studio;
   if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
     throw new CommandError(
       `${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`,
     );
+  const uri = await studio.registry.read("metadataOf", [versionId]);
+  const gameId = firstIdIn(uri) ?? versionId;
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
   const account =
     (await layer2.account(wallet)) ??
@@ -40,7 +43,7 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
   let entry = -1n;
   for (const item of items) {
     const id = equipmentId(gameId, item.number);
-    const held = await mint(studio, gameId, item, quests);
+    const held = await mint(studio, gameId, item, quests, uri.replace(/#.*/, ""));
     if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
     if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
@@ -64,25 +67,26 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
     const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;
     say(`item ${number}: ${status}`);
   }
-  await defineQuests(studio, gameId, quests);
+  if (gameId === versionId) await defineQuests(studio, gameId, quests);
+  else if (quests.length > 0) say("No quests were created, because only a game's first version can have them.");
   say(`The shop is at ${server.origin}/market/${gameId}`);
 }
 
 /** Defines an item and mints its stock if necessary. Returns the wallet's balance of the item on layer 1. */
 async function mint(
-  { assets, wallet, registry }: Studio,
+  { assets, wallet }: Studio,
   gameId: number,
   { number, stock }: Item,
   quests: GameSource["quests"],
+  manifestUri: string,
 ): Promise<bigint> {
   const id = equipmentId(gameId, number);
   if (Number(await assets.read("itemCount", [gameId])) < number) {
-    const uri = await registry.read("metadataOf", [gameId]);
     const terms = {
       cap: quests.reduce((sum, { item, claims }) => sum + (item === number ? claims : 0), stock),
       royaltyReceiver: wallet.address,
       royaltyBps: ROYALTY_BPS,
-      uri: `${uri}#/items/${number - 1}`,
+      uri: `${manifestUri}#/items/${number - 1}`,
     };
     await assets.write(wallet, "defineItem", [gameId, { kind: KIND.equipment, unique: false, bound: false, ...terms }]);
   }

@@ -24,7 +24,6 @@ import { ReceiptProvider } from "../chain/receiptProvider";
 import { CommandError } from "./commandError";
 
 const KEY_FILE = "studio.key";
-const PUBLISHED_FILE = "published.json";
 export const MAX_SPEND = "0.05";
 const POLL_MS = 500;
 const TIMEOUT_MS = 300_000;
@@ -79,11 +78,13 @@ export async function waitFor<Value>(what: string, read: () => Promise<Value | u
 
 /**
  * Returns the studio's private key from the `STUDIO_KEY` environment variable. If that is not set, it reads the
- * `studio.key` file in `folder`, which is generated on first use.
+ * `studio.key` file in `folder`, which is generated if it is missing and `mayCreate` is true.
  */
-export function keyOf(folder: string, say: Studio["say"]): string {
+export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): string {
   const file = join(folder, KEY_FILE);
   if (!process.env.STUDIO_KEY && !existsSync(file)) {
+    if (!mayCreate)
+      throw new CommandError(`There is no ${KEY_FILE} here. Go to your game's folder, or set STUDIO_KEY.`);
     writeFileSync(file, Wallet.createRandom().privateKey, { mode: 0o600, flag: "wx" });
     say(
       `Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +
@@ -107,6 +108,10 @@ interface StudioOptions extends Pick<Studio, "say"> {
   readonly spend?: string;
   /** The game's folder. */
   readonly folder?: string;
+  /** The checksummed address that the studio has chosen for its earnings. Payments to it do not count as spending. */
+  readonly to?: string | undefined;
+  /** Set to true if the run sends no transactions, and therefore needs no gas. */
+  readonly isReadOnly?: boolean;
 }
 
 /**
@@ -118,12 +123,14 @@ class LimitedWallet extends Wallet {
     key: string,
     provider: JsonRpcProvider,
     private leftWei: bigint,
+    private readonly payee: string | undefined,
   ) {
     super(key, provider);
   }
 
   override async signTransaction(request: TransactionRequest): Promise<string> {
-    const { value, gasLimit, gasPrice, maxFeePerGas } = request;
+    const { to, data, gasLimit, gasPrice, maxFeePerGas } = request;
+    const value = this.payee !== undefined && to === this.payee && data === "0x" ? 0 : request.value;
     const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
     if ((this.leftWei -= wei) >= 0n) return super.signTransaction(request);
     throw new CommandError(
@@ -155,7 +162,7 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
  * up from the faucet.
  */
 export async function withStudio<Result>(
-  { site, rpc, key, say, spend = MAX_SPEND, folder = "." }: StudioOptions,
+  { site, rpc, key, say, spend = MAX_SPEND, folder = ".", to, isReadOnly }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);
@@ -173,12 +180,12 @@ export async function withStudio<Result>(
   });
   try {
     const [wallet, assets] = [
-      new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend)),
+      new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to),
       new ContractClient(contracts.GameAssets, GAME_ASSETS, provider),
     ];
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
     const isFunded = async (): Promise<boolean> => (await provider.getBalance(wallet.address)) > 0n;
-    if (!(await isFunded())) {
+    if (!isReadOnly && !(await isFunded())) {
       if (!isLocal)
         throw new CommandError(
           `The studio account has no funds for gas. Send about 0.01 ${home?.nativeSymbol} on ${home?.name} ` +
@@ -194,14 +201,4 @@ export async function withStudio<Result>(
   } finally {
     provider.destroy();
   }
-}
-
-/** Reads the IDs under which the game in `folder` is published, keyed by network ID. */
-export function publishedIn(folder: string): Record<string, number> {
-  const file = join(folder, PUBLISHED_FILE);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Record<string, number>) : {};
-}
-
-export function notePublished(folder: string, { id }: ReadyNetwork, gameId: number): void {
-  writeFileSync(join(folder, PUBLISHED_FILE), `${JSON.stringify({ ...publishedIn(folder), [id]: gameId }, null, 2)}\n`);
 }

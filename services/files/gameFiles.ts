@@ -1,7 +1,8 @@
 import { LRUCache } from "lru-cache";
 import type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
-import { cidIn, type FileId } from "../../protocol/files/cid";
+import type { FileId } from "../../protocol/files/cid";
 import { MAX_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
+import { manifestCidIn } from "../../protocol/game/versions";
 import { notFound } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
 import type { ChainPort } from "./pinning/sources";
@@ -89,7 +90,7 @@ export class GameFiles {
    * @throws WRONG_BYTES if the size differs from the declared size.
    */
   async admit(id: number, file: FileId): Promise<GameUpload> {
-    const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
+    const named = manifestCidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
     const remedy =
       `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
       "its files.";
@@ -135,7 +136,7 @@ export class GameFiles {
     // A listed game may have been copied from a peer instead of being uploaded.
     const known = [await this.current(id), this.config.listed[id]].flatMap((cid) => cid ?? []);
     if (known.length === 0) return undefined;
-    const named = cidIn(await this.uris.forceFetch(id).catch(() => ""));
+    const named = manifestCidIn(await this.uris.forceFetch(id).catch(() => ""));
     // Running tables need the game even if the registry cannot be read or its manifest is not stored here.
     for (const cid of named === undefined ? known : [named, ...known]) {
       const [manifest, isListed] = [await this.whole(cid), cid === named && this.isListed(id, cid)];

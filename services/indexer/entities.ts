@@ -1,7 +1,9 @@
 import type { IndexedDistribution } from "../../protocol/apps/distribution/distributionApi";
 import type {
+  Collection,
   Execution,
   GameResult,
+  GameStats,
   IndexedBalance,
   IndexedEpoch,
   IndexedOrder,
@@ -150,6 +152,17 @@ export interface Entities {
   fraud: number;
   /** The layer 1 transaction that paid out a leaf, keyed by leaf index. */
   claim: Place;
+  /**
+   * A registered game, keyed by game ID. `firstId` is the ID of its first version, and is set by the registration's last
+   * event. Only a first version has `versions`, which lists the IDs of all versions, oldest first.
+   */
+  game: { readonly developer: string; readonly firstId?: number; readonly versions?: readonly number[] };
+  /** A game's totals, keyed by the ID of its first version. Ratings, ranks, points and pairs use that ID too. */
+  gameStats: GameStats;
+  /** Marks that a player has finished a table of a game, keyed by the ID of its first version and the player's address. */
+  gamePlayer: true;
+  /** An unpaid withdrawal of a game's fees and royalties from layer 2, keyed by {@link collectionId}. */
+  collection: Collection;
   /** The result of a game, keyed by table name. */
   result: GameResult;
   /** Name of a table at which a player played, keyed by the player's address and the key of the table's last event. */
@@ -262,6 +275,8 @@ export const laneId = (source: number, target: number): string => `${source}-${t
 
 /** Formats a number as zero-padded hex, so that the strings sort in the same order as the numbers. */
 export const sortable = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
+
+export const collectionId = (gameId: number, leaf: number): string => `${gameId}:${sortable(leaf, 8)}`;
 
 export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
 

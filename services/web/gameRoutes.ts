@@ -10,7 +10,11 @@ import { fetchFor } from "../../runtime/http/fetchFor";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
 import { addFileRoutes, filesUnavailable, samplesOnly } from "./fileRoutes";
+import { GameVersions } from "./gameVersions";
 import type { WebConfig } from "./webConfig";
+
+/** How many versions are tried for a link. The newest ones may have been published at another site, or only in part. */
+const TRIED_VERSIONS = 3;
 
 /** Reads the list of sample games from the built web app. */
 export function samplesIn(appDirectory: string): readonly Sample[] {
@@ -24,7 +28,7 @@ export function samplesIn(appDirectory: string): readonly Sample[] {
  */
 export async function addGameRoutes(
   app: FastifyInstance,
-  config: Pick<WebConfig, "appDirectory" | "files" | "network" | "fallback" | "origin" | "filesOrigin">,
+  config: Pick<WebConfig, "appDirectory" | "files" | "indexer" | "network" | "fallback" | "origin" | "filesOrigin">,
 ): Promise<void> {
   const samples = (): readonly GameWithRules[] => {
     const network = config.network();
@@ -36,25 +40,47 @@ export async function addGameRoutes(
   };
   const askFiles = <Value>(request: FastifyRequest, path: string): Promise<Value> =>
     ask({ origin: config.files, fetcher: fetchFor(clientOf(request)) }, path);
+  const versions = new GameVersions(config.indexer);
   let listed: readonly HostedGame[] = [];
-  app.get("/games", async (request) => {
+  const readListed = async (request: FastifyRequest): Promise<readonly HostedGame[]> => {
     const told = config.filesOrigin && (await askFiles(request, "/games").catch(() => undefined));
     if (Array.isArray(told)) listed = told as HostedGame[];
+    return listed;
+  };
+  /** Finds the later version that a game's link leads to. It never leads from a listed version to an unlisted one. */
+  const successorOf = async (request: FastifyRequest, id: number): Promise<GameWithRules | undefined> => {
+    const later = versions.after(id);
+    if (later.length === 0) return undefined;
+    const listedIds = (await readListed(request)).map((game) => game.id);
+    const isListed = (each: number): boolean => listedIds.includes(each);
+    for (const candidate of ([id, ...later].some(isListed) ? later.filter(isListed) : later).slice(0, TRIED_VERSIONS)) {
+      const game = await askFiles<GameWithRules>(request, `/games/${candidate}`).catch(() => undefined);
+      if (game !== undefined) return game;
+    }
+    return undefined;
+  };
+  app.get("/games", async (request) => {
     const own = samples().map(({ code: _code, callGas: _gas, ...game }) => game);
-    return [...own, ...listed.filter(({ id }) => own.every((sample) => sample.id !== id))];
+    const others = (await readListed(request)).filter(({ id }) => own.every((sample) => sample.id !== id));
+    await versions.refresh(
+      others.map(({ id }) => id),
+      clientOf(request),
+    );
+    return [...own, ...versions.newestOf(others)];
   });
-  app.get<{ Params: { path: string } }>("/games/:path", async (request) => {
+  app.get<{ Params: { path: string }; Querystring: { newest?: string } }>("/games/:path", async (request) => {
     const { path } = request.params;
     const sample = samples().find((each) => path === each.path || path === `${each.id}`);
-    if (sample === undefined && config.filesOrigin === undefined && /^\d+$/.test(path)) throw samplesOnly();
-    return (
-      sample ??
-      askFiles(request, `/games/${/^\d{1,10}$/.test(path) ? path : 0}`).catch(({ code }: ServerError) => {
-        throw code === "UNKNOWN"
-          ? new HttpError(404, code, "This site has no board for that game.")
-          : filesUnavailable();
-      })
-    );
+    if (sample !== undefined) return sample;
+    if (config.filesOrigin === undefined && /^\d+$/.test(path)) throw samplesOnly();
+    const id = /^\d{1,10}$/.test(path) ? Number(path) : 0;
+    await versions.refresh([id], clientOf(request));
+    const successor = request.query.newest === undefined ? undefined : await successorOf(request, id);
+    return versions.describe(successor ?? (await askFiles<GameWithRules>(request, `/games/${id}`).catch(rethrow)));
   });
   await addFileRoutes(app, config);
+}
+
+function rethrow({ code }: ServerError): never {
+  throw code === "UNKNOWN" ? new HttpError(404, code, "This site has no board for that game.") : filesUnavailable();
 }

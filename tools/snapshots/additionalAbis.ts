@@ -131,6 +131,11 @@ export async function additionalAbis(): Promise<Readonly<Record<string, readonly
       "topUp(",
     ]),
     NameLookup: await excerpt("Names", ["addr(bytes32 node)", "primaryOf("]),
+    // The functions with which a studio collects its income. Several contracts share `creditRevenue`, `owed` and `withdraw`.
+    StudioRevenue: [
+      ...(await excerpt("GameEngine", ["rakeDue("])),
+      ...(await excerpt("Marketplace", ["creditRevenue(", "feesOf(", "owed(", "withdraw("])),
+    ],
     TokenTransferErrors: await excerpt("COSToken", ["ERC20InsufficientBalance(", "ERC20InsufficientAllowance("]),
   };
 }

@@ -25,6 +25,7 @@ import { VESTING } from "../../../protocol/abi/vesting";
 import type { IndexedContract, Naming } from "../app";
 import { APPS } from "../apps/apps";
 import type { DecodedLog } from "./decodeLog";
+import { GAME_HANDLERS } from "../handlers/gameHandlers";
 import type { AnyHandlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
@@ -69,7 +70,11 @@ const CORE_CONTRACTS: Readonly<Record<string, IndexedContract>> = {
   ReleaseSchedule: { abi: RELEASE_SCHEDULE },
   RevenueSplitter: { abi: REVENUE_SPLITTER, handlers: STAKE_HANDLERS },
   Liveness: { abi: LIVENESS },
-  GameRegistry: { abi: GAME_REGISTRY, naming: { gameId: "game" } satisfies Naming<GameRegistryAbi> },
+  GameRegistry: {
+    abi: GAME_REGISTRY,
+    handlers: GAME_HANDLERS,
+    naming: { gameId: "game" } satisfies Naming<GameRegistryAbi>,
+  },
   GameRevenue: { abi: GAME_REVENUE },
   GameEngine: { abi: GAME_ENGINE, naming: { sessionId: "session" } satisfies Naming<GameEngineAbi> },
   GameAssets: {

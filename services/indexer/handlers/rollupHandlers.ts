@@ -1,6 +1,6 @@
 import type { RollupAbi } from "../../../protocol/abi/rollup";
 import type { RollupVaultAbi } from "../../../protocol/abi/rollupVault";
-import { ONLY } from "../entities";
+import { ONLY, collectionId } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const claim = ({ changes, text, place }: Occurrence<"leaf">): void => changes.set("claim", text("leaf"), place);
@@ -18,5 +18,8 @@ export const ROLLUP_HANDLERS: Handlers<RollupAbi | RollupVaultAbi> = {
     changes.set("sequencer", text("sequencer"), args.admitted === true || undefined),
   ExitClaimed: claim,
   ItemExitClaimed: claim,
-  FeesClaimed: claim,
+  FeesClaimed(event) {
+    claim(event);
+    event.changes.set("collection", collectionId(event.number("gameId"), event.number("leaf")), undefined);
+  },
 };

@@ -19,8 +19,9 @@ import { Changes } from "../changes";
 import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../entities";
 import type { IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
+import { countSale, recordCollection } from "./gameStats";
 import { HistoryWriter, deleteHistory, encodeReplay } from "./history";
-import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
+import { describeStep, fieldsOf, ownerOf, resultOf, saleOf } from "./layer2Events";
 import { recordResults, type Ending } from "./results";
 
 /** Each batch deletes at most as many expired events as it adds, plus this number. The cap keeps every write short. */
@@ -44,6 +45,8 @@ interface RecorderDeps {
   readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
   readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days" | "bots">;
+  /** Resolves once the registrations of these games, which happened up to this block of layer 1, are indexed. */
+  awaitGames(gameIds: readonly number[], block: number, signal: AbortSignal): Promise<void>;
 }
 
 /**
@@ -87,6 +90,11 @@ export async function recordBatch(
   const posted = await postedData(deps, ready);
   const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
   changes.rows.replays.push([replayId(time, hash), await encodeReplay(data)]);
+  await deps.awaitGames(
+    endings.map(({ gameId }) => gameId),
+    Number(batch.blockNumber),
+    signal,
+  );
   await store.write(async (inner) => {
     if ((await inner.entity("execution", hash)) !== undefined) return;
     if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
@@ -167,6 +175,7 @@ async function execute(
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
       );
+    if (name === "ItemBuy" && args.result === "Applied") countSale(changes, saleOf(replay, args));
     const result = resultOf(replay, name, args, shares);
     if (result !== undefined) endings.push({ ...result, time, key: place.key });
   };
@@ -182,12 +191,17 @@ async function execute(
     signal.throwIfAborted();
   }
   history.finish();
+  recordLeaves(changes, replay, block);
+  return { changes, transactions: history.count };
+}
+
+function recordLeaves(changes: Changes, replay: BatchReplay, block: number): void {
   for (const index of replay.written) {
     const leaf = replay.peek(index);
+    recordCollection(changes, index, leaf);
     const owner = ownerOf(replay, leaf);
     const content = { fields: fieldsOf(leaf ?? {}), bytes: leaf === undefined ? "0x" : hexlify(encodeLeaf(leaf)) };
     const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, ...content };
     changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
   }
-  return { changes, transactions: history.count };
 }

@@ -10,6 +10,7 @@ import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
 import { recordBatch } from "./batchRecorder";
 import type { ChainSource } from "../chainSource";
+import { knowsGames } from "../gameVersions";
 import { QUEUE_FILE, type IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
 
@@ -39,6 +40,12 @@ export async function followLayer2(
   const queue = await Store.open({ sqlite: join(directory, QUEUE_FILE) });
   const blobProver = new KzgThreads(1);
   closables.unshift({ name: "queue", close: () => queue.close() }, { name: "blobs", close: () => blobProver.close() });
+  const awaitGames = async (gameIds: readonly number[], block: number, signal: AbortSignal): Promise<void> => {
+    while (!(await knowsGames(store, gameIds, chainId, block))) {
+      signal.throwIfAborted();
+      await clock.sleep(pollMs, signal);
+    }
+  };
   const runner: RollupRunner = new RollupRunner({
     ...{ rollup, gateway, reader, crypto, blobProver, clock, pollMs: 2 * pollMs, store: queue },
     startBlock: BigInt(contracts.Rollup.block),
@@ -47,7 +54,8 @@ export async function followLayer2(
     peers: () => [],
     emit: (event) =>
       event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "failed to read layer 2"),
-    beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, config, readers: runner.readers }, ...batch),
+    beforeBatch: (...batch) =>
+      recordBatch({ store, blobProver, clock, config, awaitGames, readers: runner.readers }, ...batch),
   });
   return [(signal) => runner.run(signal)];
 }

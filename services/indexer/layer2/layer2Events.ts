@@ -1,13 +1,14 @@
 import { keccak256 } from "ethers";
 import { bytesToHex, wordToHex } from "../../../protocol/hex";
 import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
-import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { encodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+import type { Sale } from "./gameStats";
 import type { Ending } from "./results";
 
 const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, value]) => [value, name]));
@@ -102,4 +103,10 @@ export function resultOf(
     paid: paidOf(stake, game.rakeBps, shares).map(String),
     state: bytesToHex(state),
   };
+}
+
+/** Returns the sale that an applied `ItemBuy` has just made. `args` comes from `describeStep`. */
+export function saleOf(replay: BatchReplay, { id, amount, price, pay }: Readonly<Record<string, unknown>>): Sale {
+  const { asset } = replay.peek(Number(pay)) as LeafOf<"Balance">;
+  return { id: BigInt(`${id}`), amount: BigInt(`${amount}`), price: BigInt(`${price}`), asset };
 }

@@ -3,7 +3,9 @@ import type { GameResult } from "../../../protocol/api/indexerApi";
 import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../changes";
 import { sortable, type Entities } from "../entities";
+import { firstIdsOf } from "../gameVersions";
 import type { IndexerStore } from "../indexerStore";
+import { countTable } from "./gameStats";
 
 export const DAY_SECONDS = 86_400;
 /** Maximum number of rated games between the same two players per day. */
@@ -30,7 +32,8 @@ const pointsOf = (shares: readonly number[], seat: number): number =>
 
 /**
  * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
- * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent.
+ * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent. All
+ * versions of a game share their ratings.
  */
 export async function recordResults(
   store: IndexerStore,
@@ -40,10 +43,14 @@ export async function recordResults(
   const [first] = endings;
   if (first === undefined) return;
   const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
-  const pairId = (gameId: number, ...owners: unknown[]): string => [day, gameId, ...owners.sort()].join(":");
+  const firstIdOf = await firstIdsOf(
+    store,
+    endings.map(({ gameId }) => gameId),
+  );
+  const pairId = (gameId: number, ...owners: unknown[]): string => [day, firstIdOf(gameId), ...owners.sort()].join(":");
   const standings = await store.entities(
     "rating",
-    endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${gameId}`)),
+    endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${firstIdOf(gameId)}`)),
   );
   const pairIds = endings.flatMap(({ gameId, seats }) =>
     seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
@@ -57,9 +64,10 @@ export async function recordResults(
     changes.set("sitters", result.sessionId, undefined);
     // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
+    countTable(changes, firstIdOf(gameId), seats, bots);
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
     if (new Set(seats).size < seats.length || includesBot({ bots }, seats)) continue;
-    rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
+    rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result }, firstIdOf(gameId));
   }
   await changes.write(store);
   await store.query("delete from indexer_entities where kind = 'pair' and id < ?", [day]);
@@ -67,6 +75,7 @@ export async function recordResults(
 
 /**
  * Updates the ratings and tournament points of a game's players, and counts the game towards each pair's daily limit.
+ * @param gameId The ID of the game's first version.
  */
 function rate(
   changes: Changes,
@@ -74,8 +83,9 @@ function rate(
   pairs: Map<string, number>,
   pairId: (...owners: unknown[]) => string,
   { key, ...result }: Ending,
+  gameId: number,
 ): void {
-  const { gameId, seats, shares, stake } = result;
+  const { seats, shares, stake } = result;
   const counts = (seat: number, other: number): boolean =>
     (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
   const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };

@@ -111,7 +111,7 @@ const isPerson = ({ headers }: FastifyRequest): boolean =>
   !/bot|facebookexternalhit/i.test(headers["user-agent"] ?? "");
 
 const gameAt = async (app: FastifyInstance, client: Client, game: Subject["game"]) =>
-  /^[\w-]{1,40}$/.test(`${game}`) ? askSelf<HostedGame>(app, client, `/games/${game}`) : undefined;
+  /^[\w-]{1,40}$/.test(`${game}`) ? askSelf<HostedGame>(app, client, `/games/${game}?newest`) : undefined;
 
 const pictureOf = ({ manifest: { picture } }: HostedGame, { appDirectory, files }: Config) =>
   readFile(join(appDirectory, "files", picture.cid))

@@ -5,7 +5,7 @@ import * as z from "zod";
 import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { allowsWager } from "../../../protocol/api/siteNetwork";
-import { FIRST_RATING } from "../../../protocol/game/rating";
+import { ratingIn } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -158,6 +158,6 @@ export async function check(
   const { owner } = holder;
   const indexer = { origin: upstreams.indexer, fetcher: fetchFor(source) };
   const player = await ask<Player>(indexer, `/api/players/${owner}`).catch(() => undefined);
-  const rating = player?.ratings?.find(({ gameId }) => gameId === ticket.gameId)?.rating ?? FIRST_RATING;
+  const rating = ratingIn(player?.ratings ?? [], ticket.gameId);
   return { ticket, owner, source, rating };
 }

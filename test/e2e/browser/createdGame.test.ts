@@ -2,12 +2,17 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
 import type { Browser } from "playwright-core";
 import { WebSocket } from "ws";
+import { until } from "../../../devnet/site/passTime";
+import type { GameStats, Player } from "../../../protocol/api/indexerApi";
 import type { HostMessage, TableMessage } from "../../../protocol/game/tableProtocol";
+import { serverAt } from "../../../sdk/command/studio";
+import { ask as askSite } from "../../../sdk/site/server";
 import { createGame, openStudio, startCommand, type Running } from "../../support/processes/studio";
 import { picture } from "./audit";
-import { SLOW, act, button, see } from "./holder";
+import { SLOW, accountOf, act, button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, playOut } from "./table";
@@ -21,14 +26,18 @@ const WITH_ITEMS = `
 
     function _isOver(`;
 const ITEM = { number: 1, name: "Shovel", line: "Five stones.", picture: "picture.png", price: "0.05", stock: 3 };
+const TREASURY = Wallet.createRandom().address;
 
 describe("A game that is made with the packed SDK", () => {
   let browser: Browser;
-  let [folder, site, id] = ["", "", ""];
+  let [folder, site, id, secondId] = ["", "", "", ""];
   let people: readonly [Person, Person];
   const commands: Running[] = [];
 
   const start = (...args: string[]): Running => commands[commands.push(startCommand(folder, ...args)) - 1] as Running;
+  /** Runs a command at the site to its end, and returns its exit code. */
+  const finish = async (...args: string[]): Promise<number> =>
+    (await once(start(...args, "--site", site).process, "exit"))[0];
   const edit = (file: string, change: (text: string) => string): void =>
     writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
 
@@ -62,6 +71,10 @@ describe("A game that is made with the packed SDK", () => {
     edit("game.json", (text) => JSON.stringify({ ...JSON.parse(text), items: [ITEM] }));
     await page.getByLabel("Item 2").selectOption("Shovel");
     await seat("Seat 1").getByText("● 5").waitFor();
+    const compiled = readFileSync(join(folder, "build/LastStone.json"), "utf8");
+    edit("build/LastStone.json", (text) => JSON.stringify({ ...JSON.parse(text), callGas: 100 }));
+    await see(page.getByRole("alert"), /startWithItems needs \d+ gas/);
+    edit("build/LastStone.json", () => compiled);
     await page.close();
   });
 
@@ -73,7 +86,7 @@ describe("A game that is made with the packed SDK", () => {
     }
   });
 
-  it("is played on the site by two browsers, with a bought item", async () => {
+  it("is played on the site by two browsers, with a bought item, while a second version is published", async () => {
     const [{ page: ada }, { page: bob }] = people;
     await ada.goto(`/market/${id}`);
     await button(ada, "Sign in").click();
@@ -86,13 +99,56 @@ describe("A game that is made with the packed SDK", () => {
     for (const page of [ada, bob]) await pressAsPlayer(page, "Play now");
     const [first, second] = await bySeats(ada, bob);
     await boardOf(first).getByText("● 5").waitFor();
+    edit("game.json", (text) => JSON.stringify({ ...JSON.parse(text), rakeBps: 500 }));
+    expect(await finish("publish")).to.equal(1);
+    const publishing = start("publish", "--yes", "--site", site);
+    secondId = await publishing.said(/with ID (\d+)/);
+    expect(await publishing.said(/\/play\/(\d+)$/)).to.equal(id);
+    await first.reload();
     await playOut([first, second], /^Take/);
     await see(second, "You wagered 0.1 BNB and received 0.2 BNB.");
   });
 
+  it("keeps its link, items, shop and ratings in the second version", async () => {
+    const [{ page: ada }, { page: bob }] = people;
+    expect(await start("items", "--site", site).said(/^item 1: (\d+) offered/)).to.equal("2");
+    await bob.goto(`/market/${secondId}`);
+    await button(bob, "Buy for 0.05 BNB").waitFor();
+    for (const page of [ada, bob]) await chooseTable(page, id);
+    const address = await accountOf(ada);
+    await ada.getByRole("radio", { name: "Shovel" }).check();
+    await picture(ada, "second-version");
+    for (const page of [ada, bob]) await pressAsPlayer(page, "Play now");
+    const [first, second] = await bySeats(ada, bob);
+    await boardOf(first).getByText("● 5").waitFor();
+    await playOut([first, second], /^Take/);
+    await see(second, "You wagered 0.1 BNB and received 0.19 BNB.");
+    const read = <Value>(path: string) => askSite<Value>(serverAt(site), `/api${path}`);
+    await until("both results", async () => (await read<GameStats>(`/games/${secondId}/stats`)).tables === 2);
+    const { ratings } = await read<Player>(`/players/${address}`);
+    expect(ratings.map(({ gameId, games }) => [gameId, games])).to.deep.equal([[Number(id), 2]]);
+  });
+
+  it("shows its players, tables, sales and income, and starts to withdraw the income", async () => {
+    const report = start("earnings", "--site", site);
+    const figures: string[] = [];
+    for (const label of [
+      "Players:",
+      "Finished tables:",
+      "Items sold: 1 for",
+      "Shop sales",
+      "Rake and fees",
+      "Royalties",
+    ])
+      figures.push(await report.said(new RegExp(`^${label} +(\\S+)`)));
+    // The shop keeps 92.5% and has an opening deposit. The studio's share of the rake and the market's fee is 66.5%.
+    expect(figures).to.deep.equal(["2", "2", "0.05", "0.046250001", "0.00748125", "0.0025"]);
+    expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
+  });
+
   it("is played by an engine at the bridge, which refuses pages, and gives a restarted engine its note", async () => {
     const [{ page: ada }, { page: bob }] = people;
-    const bridge = start("bridge", id, "--site", site);
+    const bridge = start("bridge", secondId, "--site", site);
     await ada.goto(await bridge.said(/(http\S+grant\S+)/));
     await act(button(ada, "Authorize for 1 day"));
     const url = await bridge.said(/(ws:\S+)/);
@@ -132,5 +188,16 @@ describe("A game that is made with the packed SDK", () => {
     await again.ask({ type: "resign" });
     await see(bob, "You won!");
     again.socket.close();
+  });
+
+  it("pays out all three kinds of income after the challenge period, and only once", async () => {
+    const { provider } = (await playground()).network.home;
+    const earned = parseEther("0.046250001") + parseEther("0.00748125") + parseEther("0.0025");
+    const withdraw = async (): Promise<bigint> => {
+      expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
+      return provider.getBalance(TREASURY);
+    };
+    await until("the payout", async () => (await withdraw()) >= earned);
+    expect(await withdraw()).to.equal(earned);
   });
 });

@@ -68,6 +68,16 @@ describe("A studio's key at a hostile site", () => {
     expect(signed).to.deep.equal([parseEther("0.04"), 2n]);
   });
 
+  it("exempts only plain payments to the studio's chosen address from that limit", async () => {
+    const value = parseEther("1");
+    const pay = (to: string, data: string | null = null) =>
+      run(({ wallet }) => wallet.sendTransaction({ to, value, data }), { to: HONEST });
+    expect(await pay(THIEF)).to.be.instanceOf(CommandError);
+    expect(await pay(HONEST, "0x01")).to.be.instanceOf(CommandError);
+    await pay(HONEST);
+    expect(signed).to.deep.equal([value]);
+  });
+
   it("leaves no unhandled rejection if its work ends during a poll for a receipt", async () => {
     const unhandled: unknown[] = [];
     const hear = (error: unknown): number => unhandled.push(error);

@@ -6,6 +6,7 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { boardHeaders } from "../../../protocol/game/tableProtocol";
+import { gameUri } from "../../../protocol/game/versions";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
 import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
@@ -37,6 +38,8 @@ function gameOf(size: number, fill: number | string = 60, picture: Uint8Array = 
 
 describe("The files of games, through a site", () => {
   let [uris, directory, origin] = [new Map<number, string>(), "", ""];
+  /** The indexer's response to every request for versions. */
+  let versions: object = [];
   const servers: FastifyInstance[] = [];
 
   async function start(config: Partial<FilesConfig> = {}): Promise<void> {
@@ -59,14 +62,16 @@ describe("The files of games, through a site", () => {
     registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
     const port = await freePort();
+    const versionServer = fastify({ forceCloseConnections: true }).get("/api/versions", async () => versions);
     await addGameRoutes(web, {
+      indexer: await versionServer.listen({ host: "127.0.0.1", port: 0 }),
       ...{ origin: SITE, filesOrigin: `http://127.0.0.1:${port}` },
       appDirectory: directory,
       files: await files.listen({ host: "127.0.0.1", port: 0 }),
       network,
     });
     origin = await web.listen({ host: "127.0.0.1", port });
-    servers.push(web, files);
+    servers.push(web, files, versionServer);
   }
   async function stop(): Promise<void> {
     for (const server of servers.splice(0)) await server.close();
@@ -79,8 +84,12 @@ describe("The files of games, through a site", () => {
         headers: { "content-type": "application/octet-stream" },
       })
     ).status;
-  async function publish(id: number, { cid, manifest, picture, board }: ReturnType<typeof gameOf>): Promise<number[]> {
-    uris.set(id, `ipfs://${cid}`);
+  async function publish(
+    id: number,
+    { cid, manifest, picture, board }: ReturnType<typeof gameOf>,
+    firstId?: number,
+  ): Promise<number[]> {
+    uris.set(id, gameUri(cid, firstId));
     return [await put(id, manifest), await put(id, picture), await put(id, board)];
   }
   const read = async <Value>(path: string) => (await (await fetch(origin + path)).json()) as Value;
@@ -88,7 +97,7 @@ describe("The files of games, through a site", () => {
     (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
 
   beforeEach(() => {
-    [uris, directory] = [new Map(), temporaryFolder("files-")];
+    [uris, directory, versions] = [new Map(), temporaryFolder("files-"), []];
     return start();
   });
   afterEach(stop);
@@ -107,6 +116,26 @@ describe("The files of games, through a site", () => {
     expect(await publish(2, gameOf(1, 1, Buffer.from("<svg onload=alert(1)>")))).to.deep.equal([200, 422, 200]);
     uris.set(3, `ipfs://${cid}`);
     expect(await put(3, game.board)).to.equal(422);
+  });
+
+  it("leads a game's link to its newest listed version, and serves each version under its own ID", async () => {
+    const game = gameOf(100);
+    await publish(1, game);
+    // Game 4 only claims to be a version, and the files of version 5 are not on this site.
+    for (const id of [2, 3, 4]) await publish(id, game, 1);
+    versions = [[1, 2, 3, 5]];
+    const idAt = async (path: string): Promise<number> => (await read<{ id: number }>(`/games/${path}`)).id;
+    const offered = async () => ({
+      links: [await idAt("1?newest"), await idAt("3?newest"), await idAt("1")],
+      home: (await read<{ id: number }[]>("/games")).map(({ id }) => id),
+    });
+    expect(await offered()).to.deep.equal({ links: [3, 3, 1], home: [] });
+    await start({ listed: { 1: game.cid } });
+    expect(await offered()).to.deep.equal({ links: [1, 3, 1], home: [1] });
+    await start({ listed: { 1: game.cid, 2: game.cid, 4: game.cid } });
+    expect(await offered()).to.deep.equal({ links: [2, 3, 1], home: [2, 4] });
+    versions = { error: "the indexer has failed" };
+    expect(await read("/games/1?newest")).to.deep.include({ id: 2, versions: [1, 2, 3, 5] });
   });
 
   it("serves a large board in its sandbox, as a download, by range and by block [FILES-2, WEB-1]", async () => {

@@ -52,7 +52,12 @@ export async function bytesPerTransfer(folder: string): Promise<number> {
       const batch = { ...first, number: at.batch.number + 1n, parent: getBytes(at.hash), state: stateNow() };
       const posted = { batch, hash: hexlify(batchHash(crypto, batch)), segments };
       const inputs = { entries: [], movesHalt: context.movesHalt };
-      await recordBatch(deps, { posted, inputs }, { ledger, at }, new AbortController().signal);
+      await recordBatch(
+        { ...deps, awaitGames: async () => undefined },
+        { posted, inputs },
+        { ledger, at },
+        new AbortController().signal,
+      );
       for (const { body } of segments) execute(ledger, body, context);
       ledger.state();
       at = posted;

@@ -75,9 +75,7 @@ export async function becomePlayer(settings: TableSettings, signal: AbortSignal)
     arrives: t("{pot} if you win", { pot: exactText(pot, nativeToken()) }),
     when: `${t("When all players have joined.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
     fee:
-      game.rakeBps === 0
-        ? t("None")
-        : t("The developer keeps {share} of the pot.", { share: percentText(game.rakeBps) }),
+      game.rakeBps === 0 ? t("None") : t("The game’s fee is {share} of the pot.", { share: percentText(game.rakeBps) }),
   });
   return enter(server, ready, owner, store, stake);
 }

@@ -1,4 +1,4 @@
-import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { firstIdOf, type HostedGame } from "../../../protocol/api/hostedGames";
 import { equipmentId, readAssetId } from "../../../protocol/game/assetId";
 import { ask, type Server } from "../../../sdk/site/server";
 import { appsOn, type Home } from "./webApps";
@@ -33,7 +33,8 @@ function gamesOf(server: Server): Promise<readonly HostedGame[]> {
  * ID. Only the manifests of listed games are used, because anyone can publish a game with an item called "BNB".
  */
 export async function itemName({ server, home }: ItemSite, id: bigint): Promise<string> {
-  for (const { id: gameId, manifest } of await gamesOf(server)) {
+  for (const listed of await gamesOf(server)) {
+    const [gameId, { manifest }] = [firstIdOf(listed), listed];
     const item = manifest.items.find(({ number }) => equipmentId(gameId, number) === id);
     if (item === undefined) continue;
     const [name, game] = [item, manifest].map((each) => each.translations[i18n.locale]?.name ?? each.name);

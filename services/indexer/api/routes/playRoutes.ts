@@ -1,6 +1,8 @@
 import * as z from "zod";
 import * as api from "../../../../protocol/api/indexerApi";
 import { sortable, type Entities } from "../../entities";
+import { firstIdOf, versionsOf } from "../../gameVersions";
+import { NO_STATS } from "../../layer2/gameStats";
 import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/entityPages";
 import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
@@ -15,6 +17,7 @@ const MAX_GAMES = 100;
 /** Maximum number of games that count towards a tournament, and of players that are returned. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
 const MAX_QUESTS = 20;
+const GAME_IDS = new RegExp(`^\\d{1,10}(,\\d{1,10}){0,${api.MAX_VERSION_QUERIES - 1}}$`);
 
 /** The GET routes for players, their games and their items. */
 export const PLAY_ROUTES: readonly Route[] = [
@@ -37,8 +40,12 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: { address },
     output: api.playerSchema,
     async handler({ store }, { address }) {
-      const ratings = await store.entitiesUnder("rating", `${address}:`, undefined, MAX_GAMES);
-      return { ratings: [...ratings.values()].map(withoutOpponents) };
+      const ratings = [...(await store.entitiesUnder("rating", `${address}:`, undefined, MAX_GAMES)).values()];
+      const versions = await versionsOf(
+        store,
+        ratings.map(({ gameId }) => gameId),
+      );
+      return { ratings: ratings.map((rating, at) => ({ ...withoutOpponents(rating), versions: versions[at] })) };
     },
   }),
   route({
@@ -54,13 +61,41 @@ export const PLAY_ROUTES: readonly Route[] = [
     },
   }),
   route({
+    path: "/versions",
+    summary: "List the IDs of all versions of each given game, oldest first",
+    cost: "stored",
+    input: {
+      games: z.string().regex(GAME_IDS, `expected up to ${api.MAX_VERSION_QUERIES} game IDs, separated by commas`),
+    },
+    output: z.array(z.array(z.number())),
+    handler: ({ store }, { games }) => versionsOf(store, games.split(",").map(Number)),
+  }),
+  route({
+    path: "/games/:gameId/stats",
+    summary: "Get the numbers of players, tables and sales of a game, over all its versions",
+    cost: "stored",
+    input: { gameId: whole },
+    output: api.gameStatsSchema,
+    handler: async ({ store }, { gameId }) =>
+      (await store.entity("gameStats", await firstIdOf(store, gameId))) ?? NO_STATS,
+  }),
+  route({
+    path: "/games/:gameId/collections",
+    summary: "List the unpaid withdrawals of a game's fees and royalties from layer 2, newest first",
+    cost: "stored",
+    input: { gameId: whole, ...PAGING },
+    output: api.pageOf(api.collectionSchema),
+    handler: async (indexer, { gameId, ...paging }) =>
+      valuesOf(await descending(indexer, "collection", `${gameId}:`, paging)),
+  }),
+  route({
     path: "/games/:gameId/ranking",
     summary: `List a game's players who have had at least ${MIN_OPPONENTS} different opponents, highest rating first`,
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
     handler: async (indexer, { gameId, ...paging }) =>
-      valuesOf(await descending(indexer, "rank", `${gameId}:`, paging)),
+      valuesOf(await descending(indexer, "rank", `${await firstIdOf(indexer.store, gameId)}:`, paging)),
   }),
   route({
     path: "/games/:gameId/points",
@@ -72,7 +107,8 @@ export const PLAY_ROUTES: readonly Route[] = [
     output: z.array(api.scoreSchema),
     async handler({ store }, { gameId, from, until }) {
       const text = `select body from indexer_entities where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
-      const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
+      const firstId = await firstIdOf(store, gameId);
+      const range = [from, until].map((time) => `${firstId}:${sortable(time, 9)}`);
       const scores = new Map<string, api.Score>();
       for (const [owner, gained] of (await store.bodies<Entities["points"]>(text, range)).flatMap((game) =>
         Object.entries(game),

@@ -1,4 +1,4 @@
-import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { firstIdOf, type HostedGame } from "../../../../protocol/api/hostedGames";
 import { equipmentId } from "../../../../protocol/game/assetId";
 import { fileUrl, localize } from "../../chain/games";
 
@@ -14,14 +14,14 @@ export interface CatalogueItem {
   readonly game: string;
 }
 
-export const catalogueOf = ({ id, manifest }: HostedGame): readonly CatalogueItem[] =>
-  manifest.items.map((item) => {
+export const catalogueOf = (game: HostedGame): readonly CatalogueItem[] =>
+  game.manifest.items.map((item) => {
     const { name, line } = localize(item);
     return {
-      id: equipmentId(id, item.number),
+      id: equipmentId(firstIdOf(game), item.number),
       name,
       line,
       picture: fileUrl(item.picture),
-      game: localize(manifest).name,
+      game: localize(game.manifest).name,
     };
   });

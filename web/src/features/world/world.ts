@@ -24,7 +24,7 @@ const GAMES_BYTES = 2_000_000;
 
 const named = v.object({ name: v.string() });
 const gamesSchema = v.array(
-  v.object({ id: whole(), manifest: v.object({ ...named.entries, translations: v.record(v.string(), named) }) }),
+  v.object({ id: whole(), versions: v.optional(v.array(whole())), manifest: v.object({ ...named.entries, translations: v.record(v.string(), named) }) }),
 );
 
 export interface TableSpot {
@@ -107,7 +107,8 @@ export class World {
     const games = await askFileServers(this.land.origins, "/games", GAMES_BYTES, gamesSchema);
     if (games === undefined) return;
     this.hasGames = true;
-    const names = games.map(({ id, manifest }) => [id, (manifest.translations[i18n.locale] ?? manifest).name] as const);
+    // A table names its game's first version, so that it outlasts the later ones.
+    const names = games.map(({ id, versions, manifest }) => [versions?.[0] ?? id, (manifest.translations[i18n.locale] ?? manifest).name] as const);
     this.games.value = new Map(names.filter(([id]) => id > 0));
   }
 

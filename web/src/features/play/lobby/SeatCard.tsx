@@ -1,7 +1,7 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { firstIdOf, type HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { equipmentId } from "../../../../../protocol/game/assetId";
 import { isFast } from "../../../../../sdk/site/tableSettings";
@@ -100,7 +100,7 @@ export function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonl
 export function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
   const held = useItems().value;
   const owned = game.manifest.items
-    .map((item) => [`${equipmentId(game.id, item.number)}`, localize(item).name] as const)
+    .map((item) => [`${equipmentId(firstIdOf(game), item.number)}`, localize(item).name] as const)
     .filter(([id]) => held?.some((each) => `${each.id}` === id));
   return (
     <div class="equip">

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { ServerError } from "../../../../../sdk/site/server";
 import { formatError } from "../../../chain/errorMessages";
-import { useGame } from "../../../chain/games";
+import { useNewestGame } from "../../../chain/games";
 import { Lazy } from "../../../ui/Lazy";
 import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { Pending } from "../../../ui/parts";
@@ -15,7 +15,7 @@ const practice = async () => (await import("../practice/Practice")).Practice;
  * Each is loaded only when it is needed, so that a first game does not wait for the code that signs transactions.
  */
 export function GamePage({ id }: { readonly id: string }) {
-  const [query, { bot }] = [useGame(id), useLocation().query];
+  const [query, { bot }] = [useNewestGame(id), useLocation().query];
   const game = query.value;
   const isPractice = bot !== undefined && game?.manifest.practice !== false;
   // Download the code while the game is being fetched. `Lazy` reports a failure.

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { includesBot } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { Player } from "../../../../../protocol/api/indexerApi";
-import { FIRST_RATING } from "../../../../../protocol/game/rating";
+import { ratingIn } from "../../../../../protocol/game/rating";
 import { ask } from "../../../../../sdk/site/server";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
 import { money, readyNetwork, server } from "../../../chain/networkState";
@@ -47,5 +47,5 @@ export function refreshRatings(owners: readonly string[]): void {
 
 function RatingOf({ owner, gameId }: { readonly owner: string; readonly gameId: number }) {
   const ratings = useCachedQuery(ratingKey(owner), () => ask<Player>(server, `/api/players/${owner}`)).value?.ratings;
-  return <small>{ratings && (ratings.find((each) => each.gameId === gameId)?.rating ?? FIRST_RATING)}</small>;
+  return <small>{ratings && ratingIn(ratings, gameId)}</small>;
 }

@@ -1,0 +1,91 @@
+import { formatEther } from "ethers";
+import type { GameStats } from "../../protocol/api/indexerApi";
+import { Layer2 } from "../layer2/layer2";
+import { ask, nativeSymbolOf } from "../site/server";
+import { CommandError } from "./commandError";
+import { findCredits, findFees, findSales, type Income } from "./income";
+import { requireDeveloper, versionsAt } from "./published";
+import type { Studio } from "./studio";
+
+const KINDS = [
+  ["sales", "Shop sales"],
+  ["fees", "Rake and fees"],
+  ["royalties", "Royalties"],
+] as const;
+const STAGES = { layer2: "On layer 2", waiting: "Being withdrawn", available: "Available" } as const;
+/** Roughly the gas of one payout. Anyone can split a game's fees into withdrawals that are worth less than that. */
+const PAYOUT_GAS = 300_000n;
+
+const totalOf = ({ sales = 0n, fees = 0n, royalties = 0n }: Income): bigint => sales + fees + royalties;
+
+/**
+ * Prints the statistics and the unpaid income of a game and all its versions. If `to` is given, it then moves each
+ * amount one step toward that address. It stores nothing locally, so it can be interrupted and repeated at any time.
+ */
+export async function earnings(studio: Studio, gameId: number, to?: string): Promise<void> {
+  const { server, network, provider, say } = studio;
+  await requireDeveloper(studio, gameId);
+  const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
+  const [versions, symbol] = [await versionsAt(server, gameId), nativeSymbolOf(network)];
+  const { players, tables, itemsSold, salesWei } = await ask<GameStats>(server, `/api/games/${gameId}/stats`);
+  say(`Game IDs: ${versions.join(", ")}\nPlayers: ${players}\nFinished tables: ${tables}`);
+  say(`Items sold: ${itemsSold} for ${formatEther(salesWei)} ${symbol}, including resales\n`);
+
+  const found = await findSales(studio, layer2);
+  for (const id of versions) found.push(...(await findFees(studio, layer2, id)));
+  const incomes = found.filter(({ asset }) => !asset);
+  say(formatIncome(`Unpaid ${symbol}`, [...incomes, ...(await findCredits(studio))]));
+  if (found.some((income) => income.asset && totalOf(income) > 0n))
+    say(`You also have income in another token. This command withdraws only ${symbol}. See guides/items.md.`);
+  if (to === undefined) return say("To withdraw, run this command with --to <address>.");
+
+  const { gasPrice } = await provider.getFeeData();
+  const run = { to, symbol, say, minWei: PAYOUT_GAS * (gasPrice ?? 0n) };
+  // Credits come last and are read again, because the other steps add to them.
+  const failures = [...(await advanceAll(incomes, run)), ...(await advanceAll(await findCredits(studio), run))];
+  if (failures.length > 0) throw new CommandError(`${failures.join("\n")}\nNothing is lost. Run the command again.`);
+}
+
+function formatIncome(title: string, incomes: readonly Income[]): string {
+  const rows = KINDS.map(([kind, label]) => [
+    label,
+    ...Object.keys(STAGES).map((stage) =>
+      formatEther(incomes.reduce((sum, income) => sum + ((income.stage === stage && income[kind]) || 0n), 0n)),
+    ),
+  ]);
+  const format = (row: readonly string[]): string =>
+    row
+      .map((cell) => cell.padEnd(16))
+      .join("  ")
+      .trimEnd();
+  return `${[[title, ...Object.values(STAGES)], ...rows].map(format).join("\n")}\n`;
+}
+
+interface Run extends Pick<Studio, "say"> {
+  readonly to: string;
+  readonly symbol: string;
+  /** The amount below which a payout would cost more than it brings. */
+  readonly minWei: bigint;
+}
+
+/** Takes the next step for each income, and describes the steps that failed. One failure does not stop the others. */
+export async function advanceAll(incomes: readonly Income[], { to, symbol, minWei, say }: Run): Promise<string[]> {
+  const failures: string[] = [];
+  for (const income of incomes.filter((each) => totalOf(each) > 0n)) {
+    const amount = `${formatEther(totalOf(income))} ${symbol}`;
+    try {
+      if (totalOf(income) < minWei) say(`Skipped ${amount}, which is worth less than the gas to pay it out.`);
+      else if (income.stage === "waiting") say(`${amount} is still in its challenge period.`);
+      else {
+        const paid = await income.advance(to);
+        if (income.stage === "layer2") say(`Started to withdraw ${amount}. Run this again after the challenge period.`);
+        else say(paid ? `Paid ${amount} to ${paid}.` : `Claimed ${amount}.`);
+      }
+    } catch (error) {
+      // ContractClient wraps the error of the spending limit.
+      const { message, cause } = error as Error;
+      failures.push(`Could not withdraw ${amount}: ${cause instanceof CommandError ? cause.message : message}`);
+    }
+  }
+  return failures;
+}

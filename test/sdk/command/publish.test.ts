@@ -1,0 +1,102 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, id, parseEther } from "ethers";
+import { ethers } from "hardhat";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { KIND } from "../../../protocol/game/assetId";
+import { withGameId } from "../../../protocol/game/ownItems";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { gameUri } from "../../../protocol/game/versions";
+import { ContractClient } from "../../../sdk/chain/contractClient";
+import { CommandError } from "../../../sdk/command/commandError";
+import { register } from "../../../sdk/command/publish";
+import { publishedVersions, saveVersions } from "../../../sdk/command/published";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { deployed } from "../../tasks/support";
+
+const GAME = {
+  code: SAMPLE_RULES.Heist,
+  callGas: 40_000,
+  rakeBps: 0,
+  cid: "one",
+  manifest: { items: [{ number: 1 }] },
+};
+const CHANGED = { ...GAME, callGas: 50_000 };
+const [yes, no] = [async () => true, async () => false];
+
+async function expectRejection(attempt: Promise<unknown>): Promise<void> {
+  expect(await attempt.catch((error: unknown) => error)).to.be.instanceOf(CommandError);
+}
+
+/** Registers the first version of a game from a new folder. */
+async function published() {
+  const { games } = (await loadFixture(deployed)).deployment;
+  const registry = new ContractClient(`${games?.registry.target}`, GAME_REGISTRY, ethers.provider);
+  const assets = new ContractClient(`${games?.assets.target}`, GAME_ASSETS, ethers.provider);
+  const studioOf = async (name: string) => {
+    const wallet = new Wallet(id(name), ethers.provider);
+    await setBalance(wallet.address, parseEther("10"));
+    return { wallet, registry, assets, network: { id: "test" }, say: () => undefined };
+  };
+  const [studio, thief, folder] = [await studioOf("studio"), await studioOf("thief"), temporaryFolder("game-")];
+  return { studio, thief, folder, registry, firstId: (await register(studio, folder, GAME, no)).id };
+}
+
+describe("cos-gamenet publish", () => {
+  it("registers changed rules only after a confirmation, once, and linked to the first version's items", async () => {
+    const { studio, folder, registry, firstId } = await published();
+    const nonce = await studio.wallet.getNonce();
+    for (const changed of [CHANGED, { ...GAME, rakeBps: 1 }, { ...GAME, code: SAMPLE_RULES.TicTacToe }])
+      await expectRejection(register(studio, folder, changed, no));
+    expect(await studio.wallet.getNonce()).to.equal(nonce);
+    const second = { id: firstId + 1, firstId };
+    expect(await register(studio, folder, CHANGED, yes)).to.deep.equal(second);
+    expect(await register(studio, folder, { ...CHANGED, cid: "two" }, no)).to.deep.equal(second);
+    expect(await registry.read("metadataOf", [second.id])).to.equal(gameUri("two", firstId));
+    const { rules } = await registry.read("gameOf", [second.id]);
+    expect(await ethers.provider.getCode(rules)).to.equal(withGameId(GAME.code, firstId));
+    expect(await register(studio, folder, GAME, yes)).to.deep.equal({ id: firstId + 2, firstId });
+  });
+
+  it("rejects a successor from another developer before it spends anything", async () => {
+    const { thief, folder } = await published();
+    await expectRejection(register(thief, folder, CHANGED, yes));
+    expect(await thief.wallet.getNonce()).to.equal(0);
+  });
+
+  it("continues after a failed registration, even if a false successor has taken its ID", async () => {
+    const { studio, thief, folder, registry, firstId } = await published();
+    saveVersions(studio, folder, [firstId, firstId + 1]);
+    expect(await publishedVersions(studio, folder)).to.deep.equal([firstId]);
+    const { rules } = await registry.read("gameOf", [firstId]);
+    await registry.write(thief.wallet, "registerGame", [rules, 0, CHANGED.callGas, gameUri("one", firstId), 0]);
+    await register(studio, folder, CHANGED, yes);
+    expect(await publishedVersions(studio, folder)).to.deep.equal([firstId, firstId + 2]);
+  });
+
+  it("reads a file that has a single ID", async () => {
+    const { studio, folder, firstId } = await published();
+    writeFileSync(join(folder, "published.json"), JSON.stringify({ test: firstId }));
+    expect(await register(studio, folder, GAME, no)).to.deep.equal({ id: firstId, firstId });
+  });
+
+  it("rejects a manifest that drops an item of the shop, and ignores other kinds of items", async () => {
+    const { studio, folder, firstId } = await published();
+    const terms = {
+      unique: false,
+      bound: false,
+      cap: 1,
+      royaltyReceiver: studio.wallet.address,
+      royaltyBps: 0,
+      uri: "",
+    };
+    for (const kind of [KIND.equipment, KIND.item])
+      await studio.assets.write(studio.wallet, "defineItem", [firstId, { ...terms, kind }]);
+    for (const game of [GAME, CHANGED])
+      await expectRejection(register(studio, folder, { ...game, manifest: { items: [] } }, yes));
+    await register(studio, folder, CHANGED, yes);
+  });
+});
