@@ -74,7 +74,7 @@ chains:
 # e.g. links: { terms: "https://example.com/terms", contact: help@example.com }
 
 # IDs of the sample games. Defaults to the games that the sponsor's account has registered.
-# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5 }
+# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5, Putt: 6 }
 
 # Tournaments, which are periods during which a game's free tables award points. `game` is a game ID or the name of a
 # sample game. The game's page shows the current or next tournament, or else one that ended within the last day.

@@ -40,6 +40,7 @@ export type AbiName =
   | "Names"
   | "NodeStaking"
   | "Polls"
+  | "Putt"
   | "QSC"
   | "QSCFactory"
   | "ReleaseSchedule"

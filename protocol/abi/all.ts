@@ -40,6 +40,7 @@ import type { NameLookupAbi } from "./nameLookup";
 import type { NamesAbi } from "./names";
 import type { NodeStakingAbi } from "./nodeStaking";
 import type { PollsAbi } from "./polls";
+import type { PuttAbi } from "./putt";
 import type { QSCAbi } from "./qsc";
 import type { QSCFactoryAbi } from "./qscFactory";
 import type { ReleaseScheduleAbi } from "./releaseSchedule";
@@ -112,6 +113,7 @@ export interface Abis {
   Names: NamesAbi;
   NodeStaking: NodeStakingAbi;
   Polls: PollsAbi;
+  Putt: PuttAbi;
   QSC: QSCAbi;
   QSCFactory: QSCFactoryAbi;
   ReleaseSchedule: ReleaseScheduleAbi;

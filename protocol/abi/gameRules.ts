@@ -8,6 +8,7 @@ export const GAME_RULES = new ContractAbi<GameRulesAbi>([
   "function start(bytes setup, uint256 players) pure returns (bytes state)",
   "function turn(bytes state) pure returns (uint256 player)",
   "function startWithItems(bytes setup, uint256[] items) pure returns (bytes state)",
+  "function score(bytes state) pure returns (uint256 points)",
   "function achievements(bytes state) pure returns (uint256[] bitmaps)",
 ]);
 
@@ -19,6 +20,7 @@ export interface GameRulesAbi {
     start: { args: readonly [setup: Bytes, players: Integer]; outputs: readonly [state: Bytes] };
     turn: { args: readonly [state: Bytes]; outputs: readonly [player: Integer] };
     startWithItems: { args: readonly [setup: Bytes, items: readonly Integer[]]; outputs: readonly [state: Bytes] };
+    score: { args: readonly [state: Bytes]; outputs: readonly [points: Integer] };
     achievements: { args: readonly [state: Bytes]; outputs: readonly [bitmaps: readonly Integer[]] };
   };
   events: Record<never, never>;

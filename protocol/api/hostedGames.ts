@@ -24,7 +24,11 @@ export interface HostedGame {
 }
 
 /** Returns the ID of a game's first version, which is part of the IDs of its items. */
-export const firstIdOf = ({ id, versions }: HostedGame): number => versions?.[0] ?? id;
+export const firstIdOf = ({ id, versions }: Pick<HostedGame, "id" | "versions">): number => versions?.[0] ?? id;
+
+/** Returns true if a game's manifest describes a single-player game. Such a game has no other table sizes. */
+export const isSinglePlayer = ({ tables }: { readonly tables: readonly { readonly seats: number }[] }): boolean =>
+  tables[0]?.seats === 1;
 
 /** A hosted game together with its rules, as returned by `GET /games/{path or ID}`. */
 export interface GameWithRules extends HostedGame {

@@ -425,6 +425,12 @@ export type IndexedQuest = z.infer<typeof questSchema>;
 /** The maximum number of games in one request to `/api/versions`. */
 export const MAX_VERSION_QUERIES = 100;
 
+export const versionsSchema = z.object({
+  all: z.array(count).describe("IDs of all versions, oldest first. It is empty if the game is not indexed."),
+  active: z.array(count).describe("Those that are not retired, and still have the same developer as the first one."),
+});
+export type Versions = z.infer<typeof versionsSchema>;
+
 export const gameStatsSchema = z.object({
   players: count.describe("Addresses that have finished a table, not counting the site's bots."),
   tables: count.describe("Layer 2 tables that were played to the end."),

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
-import { SECURE_URL, isRedirectUri } from "./redirects";
+import { SECURE_URL, canCombine, isRedirectUri } from "./redirects";
 
 /** The maximum size of each kind of file in a published game, in bytes. */
 export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
@@ -42,14 +42,24 @@ export const manifestSchema = texts.extend({
   board: file(MAX_BYTES.board),
   /**
    * The supported table sizes, each with the number of moves in its longest possible game. A table must last long
-   * enough that a losing player cannot stall until it expires.
+   * enough that a losing player cannot stall until it expires. A table with one seat makes this a single-player game.
    */
   tables: z
-    .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
+    .array(z.object({ seats: z.int().min(1).max(8), moves: z.int().min(1).max(100_000) }))
     .min(1)
-    .max(7),
+    .max(7)
+    .refine(
+      (tables) => tables.length === 1 || tables.every(({ seats }) => seats > 1),
+      "a single-player game cannot have other table sizes",
+    ),
+  /** For a single-player game, how long a replay shows each move, in milliseconds. */
+  replayMoveMs: z.int().min(50).max(10_000).optional(),
   /** The URIs of the game's own pages and apps, to which a site's login portal may redirect players after they sign in. */
-  redirects: z.array(redirectUri).max(8).optional(),
+  redirects: z
+    .array(redirectUri)
+    .max(8)
+    .refine(canCombine, "cannot have both a private-use scheme and https on a loopback host")
+    .optional(),
   /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
   /** True for a game that mainly shows developers how to build one. Sites list it under "Examples". */

@@ -25,6 +25,11 @@ export function isRedirectUri(uri: string): boolean {
   }
 }
 
+/** Returns false for a list with which the OpenID provider would reject the whole client as an invalid native app. */
+export const canCombine = (uris: readonly string[]): boolean =>
+  !uris.some(hasPrivateScheme) ||
+  !uris.some((uri) => /^https:\/\/(localhost|127\.0\.0\.1|\[::1\])([:/?]|$)/i.test(uri));
+
 const withoutLoopbackPort = (uri: string): string => uri.replace(LOOPBACK, "$1$2");
 
 /**

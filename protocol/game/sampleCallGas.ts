@@ -7,4 +7,5 @@ export const SAMPLE_CALL_GAS = {
   RockPaperScissors: 15_000,
   LiarsDice: 60_000,
   Heist: 40_000,
+  Putt: 800_000,
 } as const;

@@ -43,15 +43,20 @@ export class LocalTable {
   ) {}
 
   /**
-   * Starts a game with the default setup.
+   * Starts a game.
    *
    * @param items One item ID per seat, or 0 for a seat without an item. Its length sets the number of players.
    * @param onChange Called at the start and after each move, with the position of every seat and the result of
    *   `Rules.turn`.
+   * @param setup The game's options, or the seed of a single-player game. By default, it is empty.
    * @returns The table, or `undefined` if the rules reject this number of players or these items.
    */
-  static async start(rules: Rules, items: readonly bigint[], onChange: OnChange): Promise<LocalTable | undefined> {
-    const setup = new Uint8Array();
+  static async start(
+    rules: Rules,
+    items: readonly bigint[],
+    onChange: OnChange,
+    setup: Uint8Array = new Uint8Array(),
+  ): Promise<LocalTable | undefined> {
     const state = await (items.some(Boolean)
       ? rules.startWithItems(setup, items)
       : rules.start(setup, BigInt(items.length)));

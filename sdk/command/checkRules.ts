@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
 import { equipmentId } from "../../protocol/game/assetId";
 import { callGasProblem, describeCallGas, missingFunctions, rejectionReason } from "../../protocol/game/rulesCheck";
+import { isSinglePlayer } from "../../protocol/api/hostedGames";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { rulesOfCode } from "../rules/ruleBook";
@@ -66,11 +67,25 @@ function requireEnoughGas(path: string, callGas: number, measuredGas: number): v
 export async function checkTables(path: string, { tables, items }: GameTables): Promise<void> {
   const { abi, code, callGas = MAX_CALL_GAS } = readRules(path);
   const [rules, setup] = [await testRules({ abi, callGas, deployedBytecode: code }), new Uint8Array()];
+  if (isSinglePlayer({ tables })) {
+    if (items.length > 0) throw new CommandError("A single-player game cannot have items. Remove them from game.json.");
+    const [starting, scoring] = [{ used: 0n }, { used: 0n }];
+    await rules
+      .start(new Uint8Array(32).fill(1), 1n, starting)
+      .then((state) => rules.score(state, scoring))
+      .catch(({ message }: Error) => {
+        throw new CommandError(
+          `A single-player game must accept a 32-byte seed and implement IGameScore, but ${message}`,
+        );
+      });
+    return requireEnoughGas(path, callGas, Math.max(Number(starting.used), Number(scoring.used)));
+  }
+  const ids = items.map(({ number }) => equipmentId(TEST_GAME_ID, number));
   for (const { seats } of tables) {
-    for (const item of [0n, ...items.map(({ number }) => equipmentId(TEST_GAME_ID, number))]) {
+    for (const item of ids.length > 0 ? [undefined, 0n, ...ids] : [undefined]) {
       const meter = { used: 0n };
       const started =
-        items.length > 0
+        item !== undefined
           ? rules.startWithItems(setup, Array<bigint>(seats).fill(item), meter)
           : rules.start(setup, BigInt(seats), meter);
       await started.catch(({ message }: Error) => {

@@ -96,8 +96,11 @@ const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) =
 
 program
   .command("create <folder>")
-  .description("create a game project from the template in a new folder")
-  .action((folder: string) => say(createGame(dirname(INSTALLED), folder)));
+  .description("create a game project in a new folder, by default a turn-based game for two players")
+  .option("--single-player", "create a real-time game for one player, with a daily leaderboard")
+  .action((folder: string, { singlePlayer }: { readonly singlePlayer?: true }) =>
+    say(createGame(dirname(INSTALLED), folder, singlePlayer)),
+  );
 program
   .command("dev")
   .description("preview the game locally with all seats side by side, reloading when a file changes")

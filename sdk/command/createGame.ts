@@ -6,9 +6,10 @@ import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
 /**
  * Creates a game project from the template, in a folder that does not exist yet. Returns instructions for the next
  * steps.
- * @param installed The folder of the installed package, which contains the template.
+ * @param installed The folder of the installed package, which contains the templates.
+ * @param isSinglePlayer If true, the files of the single-player template replace their turn-based counterparts.
  */
-export function createGame(installed: string, folder: string): string {
+export function createGame(installed: string, folder: string, isSinglePlayer = false): string {
   const name = basename(resolve(folder));
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     throw new CommandError(
@@ -21,7 +22,13 @@ export function createGame(installed: string, folder: string): string {
   const contract = name.replace(/(?:^|-)(.)/g, (_, first: string) => first.toUpperCase());
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 
-  const template = join(installed, "template");
+  copyTemplate(join(installed, "template"), folder, rename);
+  if (isSinglePlayer) copyTemplate(join(installed, "singlePlayerTemplate"), folder, rename);
+  takeFrom(tarballOf(installed), join(folder, "package.json"));
+  return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
+}
+
+function copyTemplate(template: string, folder: string, rename: (text: string) => string): void {
   for (const file of readdirSync(template, { recursive: true, encoding: "utf8" })) {
     if (statSync(join(template, file)).isDirectory()) continue;
     // The template's `.gitignore` is shipped as `gitignore`, because npm omits `.gitignore` files from packages.
@@ -30,8 +37,6 @@ export function createGame(installed: string, folder: string): string {
     const content = readFileSync(join(template, file));
     writeFileSync(target, file.endsWith(".png") ? content : rename(content.toString()));
   }
-  takeFrom(tarballOf(installed), join(folder, "package.json"));
-  return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
 }
 
 /**

@@ -1,7 +1,10 @@
 /* The preview page of `cos-gamenet dev`. Menu choices are stored in the query string, so they survive a reload. */
 import { equipmentId } from "../../protocol/game/assetId";
+import { hexToBytes } from "../../protocol/hex";
 import { frameBoard, type Frame } from "../board/frame";
+import type { Position } from "../board/host";
 import { LocalTable } from "../board/localTable";
+import type { EvmRules } from "../rules/evmRules";
 import { TEST_GAME_ID, explainedRules } from "../rules/testRules";
 import type { DevGame } from "./devGame";
 
@@ -28,6 +31,12 @@ function menu(parent: Element, name: string, options: readonly (readonly [value:
     location.search = `${query}`;
   };
   return select.value;
+}
+
+async function describe(rules: Pick<EvmRules, "score">, { state, seats, shares }: Position): Promise<string> {
+  if (shares === null) return `State ${state}`;
+  const result = seats === 1 ? `score ${await rules.score(hexToBytes(state))}` : `shares ${shares.join(" : ")}`;
+  return `State ${state}. Game over, with ${result}`;
 }
 
 async function show(): Promise<void> {
@@ -78,13 +87,20 @@ async function show(): Promise<void> {
     box.append(frame);
     return framed;
   });
-  const table = await LocalTable.start(rules, items, (positions) => {
-    const [first] = positions as [(typeof positions)[number]];
-    status.textContent = `State ${first.state}${first.shares ? `. Game over, with shares ${first.shares.join(" : ")}` : ""}`;
+  const showAll = (positions: readonly Position[]): void => {
+    const [first] = positions as [Position];
+    void describe(rules, first).then((text) => (status.textContent = text));
     boards.forEach((board, seat) =>
       board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
     );
-  });
+  };
+  // Each new single-player game gets another seed, as it would on another day.
+  const table = await LocalTable.start(
+    rules,
+    items,
+    showAll,
+    crypto.getRandomValues(new Uint8Array(seats === 1 ? 32 : 0)),
+  );
   if (table === undefined) status.textContent = "The rules could not start a game for this table.";
 }
 

@@ -4,7 +4,7 @@ import { Layer2 } from "../layer2/layer2";
 import { ask, nativeSymbolOf } from "../site/server";
 import { CommandError } from "./commandError";
 import { findCredits, findFees, findSales, type Income } from "./income";
-import { requireDeveloper, versionsAt } from "./published";
+import { requireDeveloper, requireIndexed } from "./published";
 import type { Studio } from "./studio";
 
 const KINDS = [
@@ -26,21 +26,21 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   const { server, network, provider, say } = studio;
   await requireDeveloper(studio, gameId);
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
-  const [versions, symbol] = [await versionsAt(server, gameId), nativeSymbolOf(network)];
+  const [versions, symbol] = [await requireIndexed(server, gameId), nativeSymbolOf(network)];
   const { players, tables, itemsSold, salesWei } = await ask<GameStats>(server, `/api/games/${gameId}/stats`);
   say(`Game IDs: ${versions.join(", ")}\nPlayers: ${players}\nFinished tables: ${tables}`);
   say(`Items sold: ${itemsSold} for ${formatEther(salesWei)} ${symbol}, including resales\n`);
 
+  const minWei = PAYOUT_GAS * ((await provider.getFeeData()).gasPrice ?? 0n);
   const found = await findSales(studio, layer2);
-  for (const id of versions) found.push(...(await findFees(studio, layer2, id)));
+  for (const id of versions) found.push(...(await findFees(studio, layer2, id, minWei)));
   const incomes = found.filter(({ asset }) => !asset);
   say(formatIncome(`Unpaid ${symbol}`, [...incomes, ...(await findCredits(studio))]));
   if (found.some((income) => income.asset && totalOf(income) > 0n))
     say(`You also have income in another token. This command withdraws only ${symbol}. See guides/items.md.`);
   if (to === undefined) return say("To withdraw, run this command with --to <address>.");
 
-  const { gasPrice } = await provider.getFeeData();
-  const run = { to, symbol, say, minWei: PAYOUT_GAS * (gasPrice ?? 0n) };
+  const run = { to, symbol, say, minWei };
   // Credits come last and are read again, because the other steps add to them.
   const failures = [...(await advanceAll(incomes, run)), ...(await advanceAll(await findCredits(studio), run))];
   if (failures.length > 0) throw new CommandError(`${failures.join("\n")}\nNothing is lost. Run the command again.`);

@@ -56,8 +56,11 @@ export async function findSales({ wallet }: Studio, layer2: Layer2): Promise<Inc
   return found;
 }
 
-/** Finds the rake, marketplace fees and royalties of one version of a game that have not been credited to the studio. */
-export async function findFees(studio: Studio, layer2: Layer2, gameId: number): Promise<Income[]> {
+/**
+ * Finds the rake, marketplace fees and royalties of one version of a game that have not been credited to the studio.
+ * @param minWei Smaller withdrawals cost no requests and are left out, because anyone can create any number of them.
+ */
+export async function findFees(studio: Studio, layer2: Layer2, gameId: number, minWei: bigint): Promise<Income[]> {
   const { wallet, provider, registry, assets, contracts } = studio;
   const { sequencer } = layer2;
   const { developer, developerBps } = await registry.read("gameOf", [gameId]);
@@ -79,7 +82,13 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number): 
     };
     found.push({ stage: "layer2", asset: leaf.asset, fees: shareOf(leaf.fees), royalties, advance });
   }
-  for (const { index, asset, item = 0, ...amounts } of await collectionsOf(studio, gameId)) {
+  const collections = await collectionsOf(studio, gameId);
+  const worthwhile = collections.filter(({ fees, royalties }) => shareOf(BigInt(fees)) + BigInt(royalties) >= minWei);
+  if (worthwhile.length < collections.length)
+    studio.say(
+      `Withdrawals that are worth less than their gas, and are left out: ${collections.length - worthwhile.length}`,
+    );
+  for (const { index, asset, item = 0, ...amounts } of worthwhile) {
     if (await layer2.contracts.isClaimed(index)) continue;
     const proof = await finalProof(layer2, index);
     const royalties = await ownRoyalties(BigInt(item), BigInt(amounts.royalties));

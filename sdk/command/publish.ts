@@ -3,6 +3,7 @@ import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { equipmentId } from "../../protocol/game/assetId";
 import { MAX_ITEMS } from "../../protocol/game/manifest";
 import { creationOf, withGameId } from "../../protocol/game/ownItems";
+import { isSinglePlayer } from "../../protocol/api/hostedGames";
 import { MAX_VERSIONS, gameUri } from "../../protocol/game/versions";
 import { ContractClient } from "../chain/contractClient";
 import type { SdkError } from "../errors";
@@ -12,7 +13,7 @@ import { apiOf } from "../site/siteL2";
 import { checkRules, checkTables, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";
-import { publishedVersions, requireDeveloper, saveVersions, versionsAt } from "./published";
+import { publishedVersions, requireDeveloper, requireIndexed, saveVersions, versionsAt } from "./published";
 import { waitFor, type Studio } from "./studio";
 
 /** The values that the game should have in the registry. */
@@ -27,7 +28,7 @@ interface Release extends Rules, Pick<PackedGame, "cid"> {
   readonly manifest: { readonly items: readonly { readonly number: number }[] };
 }
 
-type Registrar = Pick<Studio, "wallet" | "registry" | "assets" | "say"> & {
+type Registrar = Pick<Studio, "server" | "wallet" | "registry" | "assets" | "say"> & {
   readonly network: Pick<Studio["network"], "id">;
 };
 
@@ -44,7 +45,8 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
   const game = await packGame(folder);
   const { id, firstId } = await register(studio, folder, { ...game, ...(await rulesOf(folder, game)) }, confirm);
   const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
-  if (!(await vault.read("isListed", [id, ASSET.BNB])))
+  const usesLayer2 = !isSinglePlayer(game.manifest);
+  if (usesLayer2 && !(await vault.read("isListed", [id, ASSET.BNB])))
     await new RollupClient({ rollup: network.rollup, vault: vault.address }, provider).listGame(
       wallet,
       gameId,
@@ -56,10 +58,13 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
       { cause },
     );
   });
-  say("Uploaded the game's files. Waiting for the game to appear on layer 2...");
-  await waitFor("the game to appear on layer 2", async () =>
-    (await apiOf(server).games()).some((each) => each.gameId === gameId),
-  );
+  say("Uploaded the game's files.");
+  if (usesLayer2) {
+    say("Waiting for the game to appear on layer 2...");
+    await waitFor("the game to appear on layer 2", async () =>
+      (await apiOf(server).games()).some((each) => each.gameId === gameId),
+    );
+  }
   if (id !== firstId) {
     await waitFor("the site to index the new version", async () => (await versionsAt(server, id))[0] === firstId);
     say(`If the site lists an earlier version, the link leads there until it lists ${server.origin}/play/${id}.`);
@@ -67,7 +72,8 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
   if (network.filesOrigin === undefined)
     say("This site serves only its sample games. Ask its operator to set filesOrigin, so that players can open yours.");
   say(`Play it at ${server.origin}/play/${firstId}`);
-  say(`To enable wagers, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
+  const goal = usesLayer2 ? "enable wagers" : "appear on the home page";
+  say(`To ${goal}, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
   return id;
 }
 
@@ -94,7 +100,7 @@ export async function register(studio: Registrar, folder: string, game: Release,
       await updateManifest(studio, lastId, gameUri(game.cid, lastId === firstId ? undefined : firstId));
       return { id: lastId, firstId };
     }
-    if (versions.length >= MAX_VERSIONS)
+    if ((await requireIndexed(studio.server, firstId)).length >= MAX_VERSIONS)
       throw new CommandError(
         `A game can have ${MAX_VERSIONS} versions. Delete published.json to publish a separate game.`,
       );
@@ -111,7 +117,13 @@ export async function register(studio: Registrar, folder: string, game: Release,
   if (!rules)
     throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
   saveVersions(studio, folder, [...versions, id]);
-  await registry.write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id]);
+  await registry
+    .write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id])
+    .catch((error: SdkError) => {
+      // Forget the ID unless the transaction may still succeed, because another game will take it.
+      if (error.code !== "CHAIN_FAILED" || error.cause instanceof CommandError) saveVersions(studio, folder, versions);
+      throw error;
+    });
   say(`Registered version ${versions.length + 1} of the game with ID ${id}.`);
   return { id, firstId: firstId ?? id };
 }

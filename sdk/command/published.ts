@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Versions } from "../../protocol/api/indexerApi";
 import { firstIdIn } from "../../protocol/game/versions";
 import { ask, type Server } from "../site/server";
 import { CommandError } from "./commandError";
@@ -9,7 +10,7 @@ import type { Studio } from "./studio";
 const PUBLISHED_FILE = "published.json";
 
 type Registry = Pick<Studio, "registry"> & { readonly wallet: Pick<Studio["wallet"], "address"> };
-type Place = Registry & { readonly network: Pick<Studio["network"], "id"> };
+type Place = Registry & Pick<Studio, "server"> & { readonly network: Pick<Studio["network"], "id"> };
 
 function readFile(folder: string): Record<string, number | number[]> {
   const file = join(folder, PUBLISHED_FILE);
@@ -25,24 +26,34 @@ export function saveVersions({ network }: Place, folder: string, versions: reado
 }
 
 /**
- * Returns the IDs under which the game in `folder` is registered, oldest first. The last ID in the file is left out if
- * its registration failed, even if someone else has registered a game with that ID since.
+ * Returns the IDs under which the game in `folder` is registered, oldest first. The file may be out of date, so the site
+ * is asked too. Each later version is checked in the registry, because its registration may have failed.
  */
-export async function publishedVersions({ registry, network }: Place, folder: string): Promise<number[]> {
+export async function publishedVersions({ registry, network, server }: Place, folder: string): Promise<number[]> {
   const count = Number(await registry.read("gameCount", []));
-  const versions = [readFile(folder)[network.id] ?? []].flat().filter((id) => id <= count);
-  const [first, last] = [versions[0], versions.at(-1)];
-  if (first === undefined || last === undefined || first === last) return versions;
+  const [first = Infinity, ...saved] = [readFile(folder)[network.id] ?? []].flat();
+  if (first > count) return [];
   const developerOf = async (id: number): Promise<string> => (await registry.read("gameOf", [id])).developer;
-  const isVersion =
-    firstIdIn(await registry.read("metadataOf", [last])) === first &&
-    (await developerOf(last)) === (await developerOf(first));
-  return isVersion ? versions : versions.slice(0, -1);
+  const [versions, developer] = [[first], await developerOf(first)];
+  for (const id of new Set([...saved, ...(await versionsAt(server, first))])) {
+    if (id <= first || id > count || firstIdIn(await registry.read("metadataOf", [id])) !== first) continue;
+    if ((await developerOf(id)) === developer) versions.push(id);
+  }
+  return versions.sort((a, b) => a - b);
 }
 
-/** Returns the IDs of all versions of a game that a site has indexed, oldest first. */
+/** Returns the IDs of all versions of a game, oldest first, or none if the site has not indexed that game. */
 export const versionsAt = async (server: Server, gameId: number): Promise<number[]> =>
-  (await ask<number[][]>(server, `/api/versions?games=${gameId}`)).flat();
+  (await ask<Versions[]>(server, `/api/versions?games=${gameId}`)).flatMap(({ all }) => all);
+
+/** Like `versionsAt`, but throws a `CommandError` if the site has not indexed the game. */
+export async function requireIndexed(server: Server, gameId: number): Promise<number[]> {
+  const versions = await versionsAt(server, gameId);
+  if (versions.length > 0) return versions;
+  throw new CommandError(
+    `The site has not indexed game ${gameId}. Try again in a minute, or ask its operator to rebuild the indexer.`,
+  );
+}
 
 /** @throws `CommandError` unless the studio's key is the game's developer. */
 export async function requireDeveloper({ registry, wallet }: Registry, gameId: number): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * State decoders, move encoders and simple bots for the four sample games. See `GameBoard`.
+ * State decoders, move encoders and simple bots for the multiplayer sample games. See `GameBoard`.
  *
  * @packageDocumentation
  */

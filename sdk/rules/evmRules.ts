@@ -66,6 +66,11 @@ export class EvmRules implements Rules {
     return readOutcome(this.callRules(stateInput("outcome", state), meter), players);
   }
 
+  /** Returns the score of a single-player game. The rules must implement `IGameScore`. */
+  async score(state: Uint8Array, meter?: GasMeter): Promise<bigint | undefined> {
+    return isState(state) ? readTurn(this.callRules(stateInput("score", state), meter)) : undefined;
+  }
+
   /**
    * Calls the rules and returns the return data. If the call reverts or fails, it returns empty bytes, which are not a
    * valid result of any rules function.

@@ -15,6 +15,7 @@ const SELECTORS = {
   turn: selector("turn(bytes)"),
   expire: selector("expire(bytes)"),
   outcome: selector("outcome(bytes)"),
+  score: selector("score(bytes)"),
 };
 
 /**
@@ -38,7 +39,7 @@ export function playInput(state: Uint8Array, player: bigint, move: Uint8Array): 
 }
 
 /** Encodes a call of a function whose only argument is a state. */
-export function stateInput(name: "turn" | "expire" | "outcome", state: Uint8Array): Uint8Array {
+export function stateInput(name: "turn" | "expire" | "outcome" | "score", state: Uint8Array): Uint8Array {
   return encode(SELECTORS[name], [state]);
 }
 

@@ -5,12 +5,12 @@ import { withGameId } from "../../protocol/game/ownItems";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "./evmRules";
 import { requirePure } from "./ruleBook";
-import type { Rules } from "./rules";
+import type { GasMeter, Rules } from "./rules";
 
 /** The game ID that `OwnItems` recognizes in tests and in the local preview. */
 export const TEST_GAME_ID = 1;
-/** The gas with which a failed call is repeated, to find out how much it needs. */
-const AMPLE_GAS = 10 * MAX_CALL_GAS;
+/** The gas with which a failed call is repeated, to find out how much it needs. The EVM accepts no more. */
+const AMPLE_GAS = 2 * MAX_CALL_GAS;
 
 /** A compiled rules contract, such as a Hardhat artifact or the file that the template's `npm run compile` writes. */
 export interface CompiledRules {
@@ -45,6 +45,9 @@ export type TestRules = {
   readonly [Name in keyof Rules]: (
     ...args: Parameters<Rules[Name]>
   ) => Promise<NonNullable<Awaited<ReturnType<Rules[Name]>>>>;
+} & {
+  /** Returns the score of a single-player game. The rules must implement `IGameScore`. */
+  score(state: Uint8Array, meter?: GasMeter): Promise<bigint>;
 };
 
 /**
@@ -77,7 +80,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
   const { abi = [], callGas = MAX_CALL_GAS } = compiled;
   const [code, evm] = [getBytes(withGameId(compiled.deployedBytecode, TEST_GAME_ID)), await createRulesEvm()];
   requirePure(code, {});
-  const explain = (name: keyof Rules, data: Uint8Array): Explanation => {
+  const explain = (name: keyof TestRules, data: Uint8Array): Explanation => {
     const { kind, output } = evm.run(code, data, callGas);
     if (kind === "reverted") return explainRevert(abi, output);
     if (kind === "returned") return explainResult(name, output);
@@ -91,7 +94,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
   };
   const explained =
     <Args extends unknown[], Result>(
-      name: keyof Rules,
+      name: keyof TestRules,
       method: (this: EvmRules, ...args: Args) => Promise<Result | undefined>,
     ) =>
     async (...args: Args): Promise<Result | Failed> => {
@@ -102,7 +105,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
       const [reason, text] = calldata === undefined ? OUT_OF_RANGE : explain(name, calldata);
       return onFailure(new RulesFailure(reason, `${name} ${text}.`));
     };
-  const { start, startWithItems, play, turn, expire, outcome } = EvmRules.prototype;
+  const { start, startWithItems, play, turn, expire, outcome, score } = EvmRules.prototype;
   return {
     start: explained("start", start),
     startWithItems: explained("startWithItems", startWithItems),
@@ -110,6 +113,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
     turn: explained("turn", turn),
     expire: explained("expire", expire),
     outcome: explained("outcome", outcome),
+    score: explained("score", score),
   };
 }
 
@@ -123,8 +127,8 @@ function explainRevert(abi: InterfaceAbi, data: Uint8Array): Explanation {
   ];
 }
 
-function explainResult(name: keyof Rules, output: Uint8Array): Explanation {
-  if (name === "turn") return ["MALFORMED_RESULT", "must return one uint256"];
+function explainResult(name: keyof TestRules, output: Uint8Array): Explanation {
+  if (name === "turn" || name === "score") return ["MALFORMED_RESULT", "must return one uint256"];
   if (name === "outcome")
     return ["MALFORMED_RESULT", "must return one share per player, which add up to 10000 once the game is over"];
   // An ABI-encoded state starts with two words: its offset and its length.

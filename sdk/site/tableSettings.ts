@@ -48,7 +48,8 @@ export function tablesOffered(
   seats: number,
   { max, fast }: Stakes,
 ): readonly TableSettings[] {
-  const size = manifest.tables.find((each) => each.seats === seats);
+  // A single-player game is not played on layer 2.
+  const size = manifest.tables.find((each) => each.seats === seats && seats > 1);
   const staked = [
     [fast < max ? fast : max, MIN_MOVE_SECONDS],
     [max, PROTECTED_MOVE_SECONDS],

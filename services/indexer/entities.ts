@@ -156,7 +156,12 @@ export interface Entities {
    * A registered game, keyed by game ID. `firstId` is the ID of its first version, and is set by the registration's last
    * event. Only a first version has `versions`, which lists the IDs of all versions, oldest first.
    */
-  game: { readonly developer: string; readonly firstId?: number; readonly versions?: readonly number[] };
+  game: {
+    readonly developer: string;
+    readonly isRetired?: boolean;
+    readonly firstId?: number;
+    readonly versions?: readonly number[];
+  };
   /** A game's totals, keyed by the ID of its first version. Ratings, ranks, points and pairs use that ID too. */
   gameStats: GameStats;
   /** Marks that a player has finished a table of a game, keyed by the ID of its first version and the player's address. */

@@ -1,3 +1,4 @@
+import type { Versions } from "../../protocol/api/indexerApi";
 import type { IndexerStore } from "./indexerStore";
 
 /** Loads some games, and returns a function that gives the ID of each one's first version. */
@@ -10,11 +11,24 @@ export async function firstIdsOf(store: IndexerStore, gameIds: readonly number[]
 export const firstIdOf = async (store: IndexerStore, gameId: number): Promise<number> =>
   (await firstIdsOf(store, [gameId]))(gameId);
 
-/** Returns the IDs of all versions of each game, oldest first. A game that is not indexed yet is its own only version. */
+/** Returns the IDs of all versions of each game, oldest first. The list is empty for a game that is not indexed. */
 export async function versionsOf(store: IndexerStore, gameIds: readonly number[]): Promise<number[][]> {
   const firstIds = gameIds.map(await firstIdsOf(store, gameIds));
   const games = await store.entities("game", firstIds.map(String));
-  return firstIds.map((id) => [...(games.get(`${id}`)?.versions ?? [id])]);
+  return firstIds.map((id) => [...(games.get(`${id}`)?.versions ?? [])]);
+}
+
+/** Like `versionsOf`, but also says which versions a link may lead to. A former developer's versions are not among them. */
+export async function describeVersions(store: IndexerStore, gameIds: readonly number[]): Promise<Versions[]> {
+  const lists = await versionsOf(store, gameIds);
+  const games = await store.entities("game", [...new Set(lists.flat())].map(String));
+  return lists.map((all) => {
+    const developer = games.get(`${all[0]}`)?.developer;
+    return {
+      all,
+      active: all.filter((id) => games.get(`${id}`)?.developer === developer && !games.get(`${id}`)?.isRetired),
+    };
+  });
 }
 
 /**

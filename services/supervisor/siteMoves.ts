@@ -9,6 +9,7 @@ import { indexerSchema } from "../indexer/indexerStore";
 import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
 import { PUSH_SCHEMA } from "../push/pushStore";
 import { SPONSOR_SCHEMA } from "../sponsor/sponsorTables";
+import { RUNS_SCHEMA } from "../web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
 import { SQLITE_FILES, type SiteConfig } from "./siteConfig";
 
@@ -25,7 +26,7 @@ export const sharedStores = ({ indexer, nostr, identity, bots, push }: SiteConfi
   { store: identity.store, file: SQLITE_FILES.identity, schemas: () => [IDENTITY_SCHEMA] },
   { store: bots.store, file: SQLITE_FILES.bots, schemas: () => [BOTS_SCHEMA] },
   // The web server uses the same store.
-  { store: push.invitations, file: SQLITE_FILES.invitations, schemas: () => [INVITATIONS_SCHEMA] },
+  { store: push.invitations, file: SQLITE_FILES.invitations, schemas: () => [INVITATIONS_SCHEMA, RUNS_SCHEMA] },
   { store: push.store, file: SQLITE_FILES.push, schemas: () => [PUSH_SCHEMA] },
 ];
 

@@ -1,8 +1,7 @@
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
 import { firstIdOf, type HostedGame } from "../../protocol/api/hostedGames";
-import { MAX_VERSION_QUERIES } from "../../protocol/api/indexerApi";
-import { MAX_VERSIONS } from "../../protocol/game/versions";
+import { MAX_VERSION_QUERIES, versionsSchema, type Versions } from "../../protocol/api/indexerApi";
 import type { Client } from "../../runtime/http/client";
 import { fetchFor } from "../../runtime/http/fetchFor";
 import { ask } from "../../sdk/site/server";
@@ -12,11 +11,11 @@ import type { Fetch } from "../../sdk/transport/fetch";
 const TIMEOUT_MS = 2_000;
 const CACHED_GAMES = 2_000;
 
-const versionLists = z.array(z.array(z.int()).max(MAX_VERSIONS));
+const versionLists = z.array(versionsSchema);
 
 /** Reads from the indexer which games are versions of each other. While it is unavailable, its last responses are used. */
 export class GameVersions {
-  private readonly known = new LRUCache<number, readonly number[]>({ max: CACHED_GAMES });
+  private readonly known = new LRUCache<number, Versions>({ max: CACHED_GAMES });
 
   constructor(private readonly indexer: string) {}
 
@@ -28,23 +27,27 @@ export class GameVersions {
       const path = `/api/versions?games=${gameIds.slice(at, at + MAX_VERSION_QUERIES).join()}`;
       const response = await ask({ origin: this.indexer, fetcher }, path).catch(() => undefined);
       for (const versions of versionLists.safeParse(response).data ?? [])
-        if (versions.length > 1) for (const id of versions) this.known.set(id, versions);
+        if (versions.all.length > 1) for (const id of versions.all) this.known.set(id, versions);
     }
   }
 
-  /** Returns the IDs of the versions that came after a game, newest first. */
+  /** Returns the IDs of the active versions that came after a game, newest first. */
   after(gameId: number): readonly number[] {
-    return (this.known.get(gameId) ?? []).filter((id) => id > gameId).reverse();
+    return (this.known.get(gameId)?.active ?? []).filter((id) => id > gameId).reverse();
   }
 
   /** Adds `versions` to a game that has several. */
   describe<Game extends HostedGame>(game: Game): Game {
-    return { ...game, versions: this.known.get(game.id) };
+    return { ...game, versions: this.known.get(game.id)?.all };
   }
 
-  /** Keeps only the newest of the given versions of each game, in the position of the oldest. */
+  /** Keeps one of the given versions of each game: the newest active one, or else the oldest. */
   newestOf(games: readonly HostedGame[]): readonly HostedGame[] {
     const described = games.toSorted((a, b) => a.id - b.id).map((game) => this.describe(game));
-    return [...new Map(described.map((game) => [firstIdOf(game), game])).values()];
+    const chosen = new Map<number, HostedGame>();
+    for (const game of described)
+      if (!chosen.has(firstIdOf(game)) || this.known.get(game.id)?.active.includes(game.id))
+        chosen.set(firstIdOf(game), game);
+    return [...chosen.values()];
   }
 }

@@ -65,7 +65,7 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly push?: string;
   /** URL of the bots service. If absent, `/bots` is not served. */
   readonly bots?: string;
-  /** The database of invitations. If absent, `/invitations` is not served. */
+  /** The database of invitations and daily challenges. If absent, `/invitations` and `/daily` are not served. */
   readonly store?: StoreLocation;
   /** URL of the keeper. If absent, votes in secret polls are not relayed. */
   readonly keeper?: string;

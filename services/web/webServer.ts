@@ -31,6 +31,7 @@ import { addLinkPreviews } from "./invitations/linkPreviews";
 import { addNostrTunnel } from "./nostrTunnel";
 import { restrictFilesOrigin } from "./origins";
 import type { WebConfig } from "./webConfig";
+import { addDailyRoutes } from "./daily/dailyRoutes";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
 import { TokenIssuer } from "./tokenIssuer";
@@ -46,7 +47,7 @@ const YEAR_MS = 31_536_000_000;
  * Paths that allow cross-origin requests, so that a game developer's own website can use them. The sequencer and the
  * indexer set their own CORS headers.
  */
-const OPEN_PATHS = /^\/(network|games|lobby|bots|invitations|sponsor|rpc|tokens)\b/;
+const OPEN_PATHS = /^\/(network|games|lobby|bots|daily|invitations|sponsor|rpc|tokens)\b/;
 
 /** The web app's files that have a fixed path. Browsers revalidate them on every use. */
 const ROOT_FILES = [
@@ -151,6 +152,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const notify = addChangeStream(app, config);
   addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify }), clock);
   addLobby(app, config, clock);
+  addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };
   addChainProxy(app, "/rpc", rpcUrl, chains);

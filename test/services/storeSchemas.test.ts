@@ -13,6 +13,7 @@ import { IndexerStore } from "../../services/indexer/indexerStore";
 import { openBarredSafes } from "../../services/keeper/apps/people/barredSafes";
 import { EventStore } from "../../services/nostr/storage/eventStore";
 import { openTables as openSponsor } from "../../services/sponsor/sponsorTables";
+import { RUNS_SCHEMA } from "../../services/web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../../services/web/invitations/invitationStore";
 import { codeOf } from "../support/expectError";
 import { startPostgres, type LocalPostgres } from "../support/store/postgres";
@@ -31,6 +32,7 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   sponsor_schema_version: (at) => using(at, openSponsor),
   identity_schema_version: (at) => using(at, openIdentity),
   bots_schema_version: (at) => using(at, (engine) => migrate(engine, BOTS_SCHEMA)),
+  daily_schema_version: (at) => using(at, (engine) => migrate(engine, RUNS_SCHEMA)),
   invitations_schema_version: (at) => using(at, (engine) => migrate(engine, INVITATIONS_SCHEMA)),
   keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),

@@ -15,6 +15,7 @@ const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     site: "services/cli.ts",
     threadProgram: "relayer/layer2/thread/threadProgram.ts",
     checkpointThread: "relayer/layer2/replica/checkpointThread.ts",
+    replayThread: "services/web/daily/replayThread.ts",
     kzgThread: "relayer/layer2/kzg/kzgThread.ts",
     signatureThread: "relayer/layer2/signatures/signatureThread.ts",
   },

@@ -2,7 +2,7 @@ import { execSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, parse, posix, resolve } from "node:path";
-import { build } from "esbuild";
+import { build, transformSync } from "esbuild";
 import ts from "typescript";
 import { mergeImports } from "./mergeImports";
 import { publicDeclarations } from "./publicDeclarations";
@@ -24,6 +24,7 @@ const CONTRACTS = [
   "game/IGame.sol",
   "game/IGameAchievements.sol",
   "game/IGameItems.sol",
+  "game/IGameScore.sol",
   "game/libraries/GameErrors.sol",
   "game/libraries/OwnItems.sol",
 ];
@@ -33,6 +34,7 @@ const INCLUDED: ReadonlyMap<string, string> = new Map([
   ["LICENSE", "LICENSE"],
   ["sdk/README.md", "README.md"],
   ["sdk/template", "template"],
+  ["sdk/singlePlayerTemplate", "singlePlayerTemplate"],
   ["sdk/godot", "godot"],
   ...CONTRACTS.map((name) => [`contracts/${name}`, `contracts/${name}`] as const),
   ...readdirSync(join(ROOT, GUIDES))
@@ -123,7 +125,7 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     platform: "neutral",
     packages: "external",
     external: ["node:*"],
-    // Keep identifiers and line breaks, so that stack traces stay readable.
+    // Keep top-level names and line breaks, so that stack traces stay readable.
     minifySyntax: true,
     charset: "utf8",
     metafile: true,
@@ -136,10 +138,23 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
   for (const path of paths) {
     const code = readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "");
     rmSync(path);
-    writeFileSync(numbered(path), withoutOptionalSpaces(path, compact(mergeImports(numbered(code)))));
+    writeFileSync(numbered(path), withoutOptionalSpaces(path, compact(withShortLocals(mergeImports(numbered(code))))));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
+}
+
+/**
+ * Shortens the names of a module's parameters and local variables. Its functions and classes keep their names, because
+ * the code between the imports and the exports is minified as a script, whose top-level names are global.
+ */
+function withShortLocals(code: string): string {
+  const { statements } = ts.createSourceFile("module.js", code, ts.ScriptTarget.Latest, true);
+  const [imports, exports] = [statements.filter(ts.isImportDeclaration), statements.filter(ts.isExportDeclaration)];
+  const body = statements.filter((each) => !ts.isImportDeclaration(each) && !ts.isExportDeclaration(each));
+  const textOf = (part: readonly ts.Node[]): string => part.map((each) => `${each.getText()}\n`).join("");
+  const shortened = transformSync(textOf(body), { minifyIdentifiers: true, minifySyntax: true, charset: "utf8" }).code;
+  return (/^#!.*\n/.exec(code)?.[0] ?? "") + textOf(imports) + shortened + textOf(exports);
 }
 
 /**
@@ -230,7 +245,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
       "./contracts/*": "./contracts/*",
       "./package.json": "./package.json",
     },
-    files: ["dist", "types", "contracts", "template", "godot", "guides"],
+    files: ["dist", "types", "contracts", "template", "singlePlayerTemplate", "godot", "guides"],
     sideEffects: false,
     dependencies: needed(root.dependencies),
     optionalDependencies: needed(root.optionalDependencies),

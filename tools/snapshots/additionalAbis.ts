@@ -90,6 +90,7 @@ export async function additionalAbis(): Promise<Readonly<Record<string, readonly
     GameRules: [
       ...(await compiled("IGame")),
       ...(await compiled("IGameItems")),
+      ...(await compiled("IGameScore")),
       ...(await compiled("IGameAchievements")),
     ],
     // These excerpts keep the browser from loading a large ABI for a few of its members.

@@ -73,7 +73,9 @@ function rollupTable({ seatedPlayers }: Tables): string {
 
 function gamesTable({ seatedPlayers }: Tables): string {
   const measuredMicros = (2 * GAME_SECONDS * WHOLE_CLOCK) / seatedPlayers;
-  const rows = Object.entries(SAMPLE_CALL_GAS).map(([game, callGas]) => {
+  // Putt is a single-player game, which does not use the rollup.
+  const { Putt: _, ...onLayer2 } = SAMPLE_CALL_GAS;
+  const rows = Object.entries(onLayer2).map(([game, callGas]) => {
     const micros = measuredMicros + GAME_CALLS * gasMicros(LIVE_RATES, callGas - SAMPLE_CALL_GAS.TicTacToe);
     return [code(game), exact(callGas), rough((seatedPlayers * measuredMicros) / micros)];
   });

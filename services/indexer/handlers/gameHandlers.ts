@@ -9,6 +9,10 @@ export const GAME_HANDLERS: Handlers<GameRegistryAbi> = {
   GameRegistered: ({ changes, text }) => changes.set("game", text("gameId"), { developer: text("developer") }),
   DeveloperChanged: ({ changes, text }) =>
     changes.update("game", text("gameId"), (game) => game && { ...game, developer: text("developer") }),
+  GameRetired: ({ changes, text }) =>
+    changes.update("game", text("gameId"), (game) => game && { ...game, isRetired: true }),
+  GameReinstated: ({ changes, text }) =>
+    changes.update("game", text("gameId"), (game) => game && { ...game, isRetired: false }),
   MetadataSet: ({ changes, text, number }) => linkVersion(changes, number("gameId"), firstIdIn(text("uri"))),
 };
 

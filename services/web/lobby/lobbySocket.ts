@@ -127,7 +127,7 @@ export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Cl
  * Reads layer 1's time from this site's `/rpc` route, where the players read it too. If the chain does not respond, the
  * server's clock is the best estimate.
  */
-async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<Clock, "now">): Promise<bigint> {
+export async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<Clock, "now">): Promise<bigint> {
   const fetcher: Fetch = async (url, { body = "" }) => {
     const headers = { "content-type": "application/json", ...headersFor(source) };
     const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: source.ip });
@@ -147,11 +147,10 @@ export async function check(
   { ticket, account, signature }: Extract<ToLobby, { type: "ticket" }>,
   nowSeconds: number,
 ): Promise<QueuedPlayer | MatchmakingError> {
-  const signer = SIGNATURES.recover(hashMessage(ticketMessage(challenge, ticket)), signature);
-  const holder = await sequencerFor(upstreams, source).account(account);
-  const key = holder?.keys.find(({ address }) => address === signer);
-  if (holder === undefined || key === undefined || ticket.players?.includes(holder.owner) === false) return "FORGED";
-  if (key.expiry <= nowSeconds || (key.gameId !== 0n && key.gameId !== BigInt(ticket.gameId))) return "FORGED";
+  const signed = { account, signature, gameId: ticket.gameId, digest: hashMessage(ticketMessage(challenge, ticket)) };
+  const found = await findSigner(upstreams, source, signed, nowSeconds);
+  if (found === undefined || ticket.players?.includes(found.holder.owner) === false) return "FORGED";
+  const { holder, key } = found;
   const stake = BigInt(ticket.stake);
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";
@@ -160,4 +159,24 @@ export async function check(
   const player = await ask<Player>(indexer, `/api/players/${owner}`).catch(() => undefined);
   const rating = ratingIn(player?.ratings ?? [], ticket.gameId);
   return { ticket, owner, source, rating };
+}
+
+/** A signature that is claimed to come from a session key of the layer 2 account with the index `account`. */
+interface Signed {
+  readonly account: number;
+  readonly gameId: number;
+  readonly digest: string;
+  readonly signature: string;
+}
+
+/**
+ * Returns the account and the key behind a signature, or undefined unless it is an unexpired key of that account that may
+ * play the game. Throws if the sequencer is unavailable.
+ */
+export async function findSigner(upstreams: Upstreams, source: Client, signed: Signed, nowSeconds: number) {
+  const signer = SIGNATURES.recover(signed.digest, signed.signature);
+  const holder = await sequencerFor(upstreams, source).account(signed.account);
+  const key = holder?.keys.find(({ address }) => address === signer);
+  if (holder === undefined || key === undefined || key.expiry <= nowSeconds) return undefined;
+  return key.gameId === 0n || key.gameId === BigInt(signed.gameId) ? { holder, key } : undefined;
 }

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { isRedirectUri, isRegisteredRedirect, recipientOf } from "../../../protocol/game/redirects";
+import { canCombine, isRedirectUri, isRegisteredRedirect, recipientOf } from "../../../protocol/game/redirects";
 
 const REGISTERED = [
   "https://game.example/back",
@@ -27,6 +27,11 @@ describe("A game's redirect URIs [IDENTITY-3]", () => {
       ...["http://127.0.0.1:1/back/more", "http://127.0.0.1:1/back?a", "http://127.0.0.1:65536/back"],
     ];
     expect([...accepted, ...rejected].filter((uri) => isRegisteredRedirect(REGISTERED, uri))).to.deep.equal(accepted);
+  });
+
+  it("cannot mix a private-use scheme with HTTPS on a loopback host", () => {
+    const lists = [REGISTERED, ["https://localhost:5173/"], [...REGISTERED, "https://localhost:5173/"]];
+    expect(lists.map(canCombine)).to.deep.equal([true, true, false]);
   });
 
   it("are shown as their origin or their scheme", () => {

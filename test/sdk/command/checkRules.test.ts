@@ -66,6 +66,16 @@ describe("cos-gamenet check", () => {
     await rejectionOf(start(2, Math.floor(1.4 * Number(meter.used))));
   });
 
+  it("requires a single-player game to start for one player and to have no items", async () => {
+    const start = async (name: string, items: { number: number }[] = []): Promise<void> => {
+      writeFileSync(file, JSON.stringify(await artifacts.readArtifact(name)));
+      return checkTables(file, { tables: [{ seats: 1 }], items });
+    };
+    await start("Putt");
+    await rejectionOf(start("Putt", [{ number: 1 }]));
+    expect(await rejectionOf(start("TicTacToe"))).to.contain("PlayersOutOfRange");
+  });
+
   it("fails rules that accept a move after the end", async () => {
     expect(await rejection(await artifacts.readArtifact("ForgetfulGameMock"))).to.contain("0x0103");
   });

@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, id, parseEther } from "ethers";
-import { ethers } from "hardhat";
+import { BrowserProvider, Wallet, id, parseEther } from "ethers";
+import { ethers, network } from "hardhat";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { KIND } from "../../../protocol/game/assetId";
@@ -34,15 +34,21 @@ async function expectRejection(attempt: Promise<unknown>): Promise<void> {
 /** Registers the first version of a game from a new folder. */
 async function published() {
   const { games } = (await loadFixture(deployed)).deployment;
-  const registry = new ContractClient(`${games?.registry.target}`, GAME_REGISTRY, ethers.provider);
-  const assets = new ContractClient(`${games?.assets.target}`, GAME_ASSETS, ethers.provider);
+  const provider = new BrowserProvider(network.provider, undefined, { cacheTimeout: -1 });
+  /** The versions that the site's indexer reports. */
+  const indexed: number[] = [];
+  const server = { origin: "", fetcher: async () => Response.json([{ all: indexed }]) };
+  const registry = new ContractClient(`${games?.registry.target}`, GAME_REGISTRY, provider);
+  const assets = new ContractClient(`${games?.assets.target}`, GAME_ASSETS, provider);
   const studioOf = async (name: string) => {
-    const wallet = new Wallet(id(name), ethers.provider);
+    const wallet = new Wallet(id(name), provider);
     await setBalance(wallet.address, parseEther("10"));
-    return { wallet, registry, assets, network: { id: "test" }, say: () => undefined };
+    return { server, wallet, registry, assets, network: { id: "test" }, say: () => undefined };
   };
   const [studio, thief, folder] = [await studioOf("studio"), await studioOf("thief"), temporaryFolder("game-")];
-  return { studio, thief, folder, registry, firstId: (await register(studio, folder, GAME, no)).id };
+  const { firstId } = await register(studio, folder, GAME, no);
+  indexed.push(firstId);
+  return { studio, thief, folder, registry, firstId, indexed };
 }
 
 describe("cos-gamenet publish", () => {
@@ -75,6 +81,23 @@ describe("cos-gamenet publish", () => {
     await registry.write(thief.wallet, "registerGame", [rules, 0, CHANGED.callGas, gameUri("one", firstId), 0]);
     await register(studio, folder, CHANGED, yes);
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId, firstId + 2]);
+  });
+
+  it("registers no duplicate from an outdated file, and no version of a game that the site does not know", async () => {
+    const { studio, folder, firstId, indexed } = await published();
+    const second = await register(studio, folder, CHANGED, yes);
+    indexed.push(second.id);
+    saveVersions(studio, folder, [firstId]);
+    expect(await register(studio, folder, CHANGED, yes)).to.deep.equal(second);
+    indexed.length = 0;
+    await expectRejection(register(studio, folder, { ...GAME, rakeBps: 1 }, yes));
+  });
+
+  it("does not adopt the game that takes the ID of a reverted registration", async () => {
+    const [{ studio }, folder] = [await published(), temporaryFolder("game-")];
+    await register(studio, folder, { ...GAME, rakeBps: 10_000 }, no).catch(() => undefined);
+    await register(studio, temporaryFolder("other-"), GAME, no);
+    expect(await publishedVersions(studio, folder)).to.deep.equal([]);
   });
 
   it("reads a file that has a single ID", async () => {

@@ -123,7 +123,7 @@ describe("The files of games, through a site", () => {
     await publish(1, game);
     // Game 4 only claims to be a version, and the files of version 5 are not on this site.
     for (const id of [2, 3, 4]) await publish(id, game, 1);
-    versions = [[1, 2, 3, 5]];
+    versions = [{ all: [1, 2, 3, 5], active: [1, 2, 3, 5] }];
     const idAt = async (path: string): Promise<number> => (await read<{ id: number }>(`/games/${path}`)).id;
     const offered = async () => ({
       links: [await idAt("1?newest"), await idAt("3?newest"), await idAt("1")],
@@ -136,6 +136,8 @@ describe("The files of games, through a site", () => {
     expect(await offered()).to.deep.equal({ links: [2, 3, 1], home: [2, 4] });
     versions = { error: "the indexer has failed" };
     expect(await read("/games/1?newest")).to.deep.include({ id: 2, versions: [1, 2, 3, 5] });
+    versions = [{ all: [1, 2, 3, 5], active: [1] }];
+    expect(await offered()).to.deep.equal({ links: [1, 3, 1], home: [1, 4] });
   });
 
   it("serves a large board in its sandbox, as a download, by range and by block [FILES-2, WEB-1]", async () => {

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { equipmentId } from "../../../protocol/game/assetId";
 import { MAX_VERSIONS, gameUri } from "../../../protocol/game/versions";
 import { Changes } from "../../../services/indexer/changes";
-import { knowsGames, versionsOf } from "../../../services/indexer/gameVersions";
+import { describeVersions, knowsGames, versionsOf } from "../../../services/indexer/gameVersions";
 import { GAME_HANDLERS } from "../../../services/indexer/handlers/gameHandlers";
 import { dispatch } from "../../../services/indexer/handlers/handler";
 import { ROLLUP_HANDLERS } from "../../../services/indexer/handlers/rollupHandlers";
@@ -62,10 +62,22 @@ describe("The indexer's games", () => {
         ...[register(4, "ada", 2), register(5, "ada", 5), register(6, "ada", 7)],
         ...[transfer(1, "bob"), register(7, "ada", 1), register(8, "bob", 1)],
       );
-      const lists = await versionsOf(store, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
-      expect(lists.join(" ")).to.equal("1,2,8 1,2,8 3 4 5 6 7 1,2,8 9");
+      const lists = await versionsOf(store, [1, 2, 3, 4, 5, 6, 7, 8]);
+      expect(lists.join(" ")).to.equal("1,2,8 1,2,8 3 4 5 6 7 1,2,8");
     });
   }
+
+  it("are no longer active versions once they are retired, or stay with a former developer", async () => {
+    const activeAfter = async (...steps: Step[]) => (
+      await together(...steps),
+      (await describeVersions(store, [1]))[0]?.active
+    );
+    expect(await describeVersions(store, [1])).to.deep.equal([{ all: [], active: [] }]);
+    await together(...[1, 2, 3].map((id) => register(id, "ada", 1)));
+    expect(await activeAfter(event("GameRetired", { gameId: 3 }))).to.deep.equal([1, 2]);
+    expect(await activeAfter(event("GameReinstated", { gameId: 3 }))).to.deep.equal([1, 2, 3]);
+    expect(await activeAfter(transfer(1, "bob"), transfer(2, "bob"))).to.deep.equal([1, 2]);
+  });
 
   it("have a limited number of versions", async () => {
     await together(...Array.from({ length: MAX_VERSIONS + 1 }, (_, at) => register(at + 1, "ada", 1)));

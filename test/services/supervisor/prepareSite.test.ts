@@ -94,7 +94,7 @@ describe("The start of a site", () => {
     // The first three are the deployer's, and the fourth is the world's.
     const facts = await siteFacts(config, signal);
     const { games } = facts;
-    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8 });
+    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8, Putt: 9 });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);

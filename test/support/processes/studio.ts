@@ -55,8 +55,8 @@ export function openStudio(): Studio {
 }
 
 /** Makes a game by the package's command and installs what it needs; returns its folder. */
-export function createGame({ folder }: Studio, name: string): string {
-  run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name);
+export function createGame({ folder }: Studio, name: string, ...options: readonly string[]): string {
+  run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name, ...options);
   install(join(folder, name));
   return join(folder, name);
 }

@@ -7,6 +7,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { manifestSchema } from "../../../protocol/game/manifest";
 import { createLog } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import type { Server } from "../../../sdk/site/server";
@@ -33,15 +34,21 @@ export const NETWORK: ReadyNetwork = {
   ...{ challengeSeconds: 60, isTestnet: false, stake: "100", exitFee: "0", games: { TicTacToe: 1 } },
 };
 
-/** Writes a web app whose only sample is tic-tac-toe, under the given name. */
+/** Writes a web app whose samples are Putt and tic-tac-toe. The latter has the given name. */
 function appOf(name: string): string {
   const [folder, picture] = [temporaryFolder("play-"), fileIdOf(PICTURE)];
   const tables = [2, 3].map((seats) => ({ seats, moves: 9 }));
   const manifest = manifestSchema.parse({ name, line: "Three in a row.", picture, board: picture, tables });
   const sample: Sample = { contract: "TicTacToe", path: "tic-tac-toe", cid: picture.cid, manifest };
+  const putt: Sample = {
+    ...sample,
+    contract: "Putt",
+    path: "putt",
+    manifest: { ...manifest, tables: [{ seats: 1, moves: 44 }] },
+  };
   for (const each of ["assets", "files"]) mkdirSync(join(folder, each));
   const files = {
-    ...{ "index.html": PAGE, "samples.json": JSON.stringify([sample]), [`files/${picture.cid}`]: PICTURE },
+    ...{ "index.html": PAGE, "samples.json": JSON.stringify([sample, putt]), [`files/${picture.cid}`]: PICTURE },
     "paths.json": '["/", "/play/:id", "/table/:id", "/i/:id"]',
   };
   for (const [file, content] of Object.entries(files)) writeFileSync(join(folder, file), content);
@@ -58,14 +65,18 @@ export interface PlaySite {
 /** Starts a real web server in front of a scene's sequencer. Its clients read layer 1's time from this machine. */
 export async function startPlaySite(
   { baseUrl }: Scene,
-  { name = "Tic-tac-toe", ...settings }: Partial<WebConfig> & { name?: string } = {},
+  {
+    name = "Tic-tac-toe",
+    clock = systemClock,
+    ...settings
+  }: Partial<WebConfig> & { name?: string; clock?: Clock } = {},
 ): Promise<PlaySite> {
   const nowhere = "http://127.0.0.1:9";
   const config = {
     ...{ ...webSettings.parse({}), host: "127.0.0.1", port: 0, appDirectory: appOf(name), network: () => NETWORK },
     ...{ sequencer: baseUrl, sponsor: nowhere, indexer: nowhere, files: nowhere, rpcUrl: nowhere, otherChains: {} },
   };
-  const app = await buildWeb({ ...config, ...settings }, systemClock, SILENT);
+  const app = await buildWeb({ ...config, ...settings }, clock, SILENT);
   const server: Server = {
     origin: await app.listen({ host: "127.0.0.1", port: 0 }),
     connect: (url) => new WebSocket(url),

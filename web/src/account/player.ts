@@ -50,7 +50,10 @@ function ownerOf(account: Remembered): Owner {
  * has one. Rejects with `CANCELLED` if the user cancels or `signal` has aborted. If the balance is too low, it first
  * offers a deposit (see `fundWager`).
  */
-export async function becomePlayer(settings: TableSettings, signal: AbortSignal): Promise<PlayerAccount> {
+export async function becomePlayer(
+  settings: Pick<TableSettings, "gameId" | "stake" | "seats">,
+  signal: AbortSignal,
+): Promise<PlayerAccount> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
   // The proof of work runs while the user signs in.
   void ensureToken(server);

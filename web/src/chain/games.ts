@@ -16,17 +16,12 @@ export const useGames = (): QueryResult<readonly HostedGame[]> =>
 export const readGame = (path: string | number | bigint, query = ""): Promise<GameWithRules> =>
   ask(server, `/games/${encodeURIComponent(`${path}`)}${query}`);
 
-/** Reads a game by its URL path or its ID, whether or not the site lists it. */
-export const useGame = (path: string | number): QueryResult<GameWithRules> =>
-  useCachedQuery(`game ${path}`, () => readGame(path), { keepsLast: true });
-
-/** Like `useGame`, but reads the version that the site now offers for new tables. */
-export const useNewestGame = (path: string | number): QueryResult<GameWithRules> =>
-  useCachedQuery(`newest game ${path}`, () => readGame(path, "?newest"), { keepsLast: true });
-
-/** Finds a game among the listed ones by the ID of any of its versions. */
-export const findGame = (games: readonly HostedGame[] | undefined, gameId: number): HostedGame | undefined =>
-  games?.find(({ id, versions }) => id === gameId || versions?.includes(gameId));
+/**
+ * Reads a game by its URL path or its ID, whether or not the site lists it.
+ * @param isNewest If true, it reads the version of that game that the site now offers for new tables.
+ */
+export const useGame = (path: string | number, isNewest = false): QueryResult<GameWithRules> =>
+  useCachedQuery(`game ${path} ${isNewest}`, () => readGame(path, isNewest ? "?newest" : ""), { keepsLast: true });
 
 /** Reads the players who are waiting for any opponent, either for one game or for all games. */
 export function useWaiting(gameId?: number): readonly WaitingPlayers[] {

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import * as api from "../../../../protocol/api/indexerApi";
 import { sortable, type Entities } from "../../entities";
-import { firstIdOf, versionsOf } from "../../gameVersions";
+import { describeVersions, firstIdOf, versionsOf } from "../../gameVersions";
 import { NO_STATS } from "../../layer2/gameStats";
 import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/entityPages";
@@ -67,8 +67,8 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: {
       games: z.string().regex(GAME_IDS, `expected up to ${api.MAX_VERSION_QUERIES} game IDs, separated by commas`),
     },
-    output: z.array(z.array(z.number())),
-    handler: ({ store }, { games }) => versionsOf(store, games.split(",").map(Number)),
+    output: z.array(api.versionsSchema),
+    handler: ({ store }, { games }) => describeVersions(store, games.split(",").map(Number)),
   }),
   route({
     path: "/games/:gameId/stats",

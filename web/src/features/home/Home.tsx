@@ -1,7 +1,7 @@
 import "./home.css";
 import { useEffect } from "preact/hooks";
 import { ACTIVITY_PATH, type Activity } from "../../../../protocol/api/activity";
-import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { isSinglePlayer, type HostedGame } from "../../../../protocol/api/hostedGames";
 import { ask } from "../../../../sdk/site/server";
 import { dueEntries } from "../../account/dueEntries";
 import { remembered } from "../../account/remembered";
@@ -13,7 +13,7 @@ import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
 import { EntryCard } from "../inbox/EntryCard";
 import { OpenTables } from "../play/OpenTables";
-import { QuestCard, TournamentCard, WatchCard } from "./cards";
+import { DailyCard, QuestCard, TournamentCard, WatchCard } from "./cards";
 
 /** Polling interval for the number of players. The server sends no change notification for it. */
 const ACTIVITY_MS = 31_000;
@@ -49,7 +49,7 @@ export function Home() {
   const withQuests = games.find(({ id, manifest }) => id !== 0 && manifest.items.length > 0);
   const tiles = (isExample: boolean) =>
     games
-      .filter(({ manifest }) => (manifest.example === true) === isExample)
+      .filter(({ manifest }) => !isSinglePlayer(manifest) && (manifest.example === true) === isExample)
       .map((game) => (
         <Tile
           key={game.path}
@@ -71,6 +71,9 @@ export function Home() {
           .map((entry) => (
             <EntryCard key={entry.key} entry={entry} />
           ))}
+        {games.map(
+          (game) => game.id !== 0 && isSinglePlayer(game.manifest) && <DailyCard key={game.path} game={game} />,
+        )}
         {games.map((game) => (
           <TournamentCard key={game.path} game={game} />
         ))}

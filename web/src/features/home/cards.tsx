@@ -5,18 +5,32 @@ import type { Tournament } from "../../../../protocol/api/siteNetwork";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { nameOf } from "../../account/PlayerLink";
 import { remembered } from "../../account/remembered";
-import { localize } from "../../chain/games";
+import { fileUrl, localize } from "../../chain/games";
 import { requireNetwork } from "../../chain/networkState";
 import { useApi } from "../../chain/queries";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Card } from "../../ui/parts";
 import { durationText } from "../../ui/text";
+import { useLeaderboard } from "../play/useLeaderboard";
 import { useQuests } from "../play/useQuests";
 import { scoresPath, tournamentOf } from "../play/tournament";
 
 interface GameProps {
   readonly game: HostedGame;
+}
+
+/** Starts today's challenge of a single-player game, and shows the player's streak. */
+export function DailyCard({ game }: GameProps) {
+  const [{ name, line }, count] = [localize(game.manifest), useLeaderboard(game.id).value?.streak];
+  return (
+    <Card
+      href={`/play/${game.path}?run`}
+      picture={<img src={fileUrl(game.manifest.picture)} alt="" />}
+      title={t("Daily challenge: {name}", { name })}
+      detail={count ? t("{count}-day streak", { count }) : line}
+    />
+  );
 }
 
 /** Shows a game's running or next tournament. Renders nothing if it has none. */

@@ -5,7 +5,7 @@ import { chainSeconds } from "../../../../sdk/site/server";
 import { apiOf } from "../../../../sdk/site/siteL2";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../account/AccountFrame";
-import { useNewestGame, useGames } from "../../chain/games";
+import { useGame, useGames } from "../../chain/games";
 import { useItems, type HeldItem } from "../../account/items";
 import { money, requireNetwork, server } from "../../chain/networkState";
 import { useApi, useCachedQuery } from "../../chain/queries";
@@ -38,7 +38,7 @@ function Listed() {
 }
 
 function OneGame({ path }: { readonly path: string }) {
-  const { value, failure } = useNewestGame(path);
+  const { value, failure } = useGame(path, true);
   if (value === undefined) return failure ? <Market games={[]} /> : <Skeleton />;
   return (
     <>

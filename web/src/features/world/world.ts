@@ -1,5 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import * as v from "valibot";
+import { isSinglePlayer } from "../../../../protocol/api/hostedGames";
 import type { Pose } from "../../../../protocol/nostr/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../../protocol/apps/world/scene";
 import type { Server } from "../../../../sdk/site/server";
@@ -24,7 +25,15 @@ const GAMES_BYTES = 2_000_000;
 
 const named = v.object({ name: v.string() });
 const gamesSchema = v.array(
-  v.object({ id: whole(), versions: v.optional(v.array(whole())), manifest: v.object({ ...named.entries, translations: v.record(v.string(), named) }) }),
+  v.object({
+    id: whole(),
+    versions: v.optional(v.array(whole())),
+    manifest: v.object({
+      ...named.entries,
+      translations: v.record(v.string(), named),
+      tables: v.optional(v.array(v.object({ seats: whole() })), []),
+    }),
+  }),
 );
 
 export interface TableSpot {
@@ -108,7 +117,12 @@ export class World {
     if (games === undefined) return;
     this.hasGames = true;
     // A table names its game's first version, so that it outlasts the later ones.
-    const names = games.map(({ id, versions, manifest }) => [versions?.[0] ?? id, (manifest.translations[i18n.locale] ?? manifest).name] as const);
+    const names = games
+      .filter(({ manifest }) => !isSinglePlayer(manifest))
+      .map(
+        ({ id, versions, manifest }) =>
+          [versions?.[0] ?? id, (manifest.translations[i18n.locale] ?? manifest).name] as const,
+      );
     this.games.value = new Map(names.filter(([id]) => id > 0));
   }
 

@@ -10,7 +10,7 @@ import { Identity } from "../../../ui/Identity";
 import { t } from "../../../ui/language";
 import { Age, Row, Section, Title } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
-import { findGame, useGames, localize } from "../../../chain/games";
+import { useGames, localize } from "../../../chain/games";
 import { nameOf } from "../../../account/PlayerLink";
 import { QuestList } from "../QuestList";
 import { placeOf } from "../table/place";
@@ -28,7 +28,7 @@ function Profile({ owner }: { readonly owner: string }) {
   ];
   const games = useGames().value;
   const gameName = (gameId: number): string => {
-    const game = findGame(games, gameId);
+    const game = games?.find(({ id, versions }) => id === gameId || versions?.includes(gameId));
     return game === undefined ? t("Game {gameId}", { gameId }) : localize(game.manifest).name;
   };
   return (

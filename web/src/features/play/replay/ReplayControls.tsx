@@ -14,6 +14,8 @@ interface ReplayControlsProps {
   readonly history: readonly PastState[];
   /** If true, the replay plays from the start. Otherwise, it waits at the last step. */
   readonly autoplays?: boolean;
+  /** How long each step is shown, in milliseconds. */
+  readonly stepMs?: number | undefined;
   /** Called with the index in `history` of the state to show. */
   readonly onShow: (index: number) => void;
 }
@@ -28,7 +30,7 @@ export function positionsAt(history: readonly PastState[], index: number, view: 
 }
 
 /** The buttons and the slider that play a game's history, or step through it. */
-export function ReplayControls({ history, autoplays = false, onShow }: ReplayControlsProps) {
+export function ReplayControls({ history, autoplays = false, stepMs = STEP_MS, onShow }: ReplayControlsProps) {
   const steps = stepsOf(history);
   const [chosen, isStarted] = [useSignal(autoplays ? 0 : undefined), useSignal(autoplays)];
   const last = steps.length - 1;
@@ -36,7 +38,7 @@ export function ReplayControls({ history, autoplays = false, onShow }: ReplayCon
   const isPlaying = isStarted.value && at < last;
   useLayoutEffect(() => onShow(steps[at] ?? 0), [steps[at]]);
   useEffect(() => {
-    const timer = isPlaying ? setTimeout(() => (chosen.value = at + 1), STEP_MS) : undefined;
+    const timer = isPlaying ? setTimeout(() => (chosen.value = at + 1), stepMs) : undefined;
     return () => clearTimeout(timer);
   }, [isPlaying, at]);
   const go = (step: number, plays = false): void => {

@@ -88,7 +88,7 @@ function shareTextOf(ended: EndedGame): string {
 }
 
 /** Opens the device's share dialog, or else copies the link. If neither is possible, it shows the link. */
-function Share({ path, text }: { readonly path: string; readonly text: string }) {
+export function Share({ path, text }: { readonly path: string; readonly text: string }) {
   const outcome = useSignal<"copied" | "failed" | undefined>(undefined);
   const url = new URL(path, location.origin).href;
   const share = async (): Promise<void> => {
@@ -109,7 +109,7 @@ function Share({ path, text }: { readonly path: string; readonly text: string })
   );
 }
 
-const Trophy = () => (
+export const Trophy = () => (
   <svg class="trophy" viewBox="0 0 64 64" aria-hidden="true">
     <path d="M17 12H7c0 12 5 17 13 18M47 12h10c0 12-5 17-13 18" fill="none" stroke="#dc9f24" stroke-width="4" />
     <path d="M28 38h8l2 14H26z" fill="#dc9f24" />
@@ -120,7 +120,7 @@ const Trophy = () => (
 );
 
 /** The pieces are spread by multiples of irrational numbers, which looks random and stays the same on each render. */
-const Confetti = () => (
+export const Confetti = () => (
   <div class="confetti" aria-hidden="true">
     {Array.from({ length: CONFETTI_PIECES }, (_, at) => (
       <i style={{ "--across": (at * Math.SQRT2) % 1, "--late": (at * Math.E) % 1 }} />

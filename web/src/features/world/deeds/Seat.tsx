@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { useNewestGame, localize } from "../../../chain/games";
+import { useGame, localize } from "../../../chain/games";
 import { useOffered } from "../../../chain/tableSettings";
 import { useSeeking } from "../../play/useSeeking";
 import { t } from "../../../ui/language";
@@ -18,7 +18,7 @@ interface SeatProps {
  * seats, so everyone who sits down requests the same settings.
  */
 export function Seat({ spot, onEnd }: SeatProps) {
-  const { value: game, failure } = useNewestGame(spot.game);
+  const { value: game, failure } = useGame(spot.game, true);
   return (
     <section class="panel" aria-label={t("Table")}>
       {game ? (

@@ -1,0 +1,171 @@
+import { randomBytes } from "node:crypto";
+import { sql, type Kysely } from "kysely";
+import type { DailyScore, Leaderboard, PublishedRun } from "../../../protocol/api/daily";
+import { firstIdOf, type HostedGame } from "../../../protocol/api/hostedGames";
+import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+
+export const RETAINED_DAYS = 30;
+const MAX_RUNS = 100_000;
+const TOP_SCORES = 25;
+
+/** A player's best run of one game on one day. */
+interface RunRow {
+  game: bigint;
+  day: bigint;
+  owner: string;
+  score: bigint;
+  /** The ID of the game's first version. A streak continues across versions. */
+  first_game: bigint;
+  streak: bigint;
+  /** When the run was submitted, in Unix milliseconds. */
+  submitted_at: bigint;
+  /** The IP address, or IPv6 prefix, whose share of the database the run counts against. */
+  address: string;
+  signer: string;
+  signature: string;
+  log: string;
+}
+
+export interface RunTables {
+  daily_seeds: { day: bigint; seed: string };
+  daily_runs: RunRow;
+}
+
+export const RUNS_SCHEMA: StoreSchema = {
+  title: "The database of daily challenges",
+  versionTable: "daily_schema_version",
+  migrations: [
+    {
+      name: "1.0",
+      statements: [
+        "create table if not exists daily_seeds (day bigint primary key, seed text not null)",
+        `create table if not exists daily_runs (game bigint not null, day bigint not null, owner text not null,
+          score bigint not null, first_game bigint not null, streak bigint not null, submitted_at bigint not null,
+          address text not null, signer text not null, signature text not null, log text not null,
+          primary key (game, day, owner))`,
+        "create index if not exists daily_runs_rank on daily_runs (game, day, score desc, submitted_at)",
+        "create index if not exists daily_runs_streak on daily_runs (owner, first_game, day)",
+        "create index if not exists daily_runs_day on daily_runs (day)",
+        "create index if not exists daily_runs_address on daily_runs (address, day desc, game, owner)",
+      ],
+    },
+  ],
+};
+
+type Game = Pick<HostedGame, "id" | "versions">;
+
+/** Stores each day's seed, and each player's best run of that day. Any number of processes can share the database. */
+export class RunStore {
+  private migrated: Promise<unknown> | undefined;
+
+  constructor(
+    private readonly engine: SqlEngine<RunTables>,
+    private readonly maxRuns = MAX_RUNS,
+  ) {}
+
+  async seedOf(day: number): Promise<string | undefined> {
+    const seeds = (await this.db()).selectFrom("daily_seeds").select("seed");
+    return (await seeds.where("day", "=", BigInt(day)).executeTakeFirst())?.seed;
+  }
+
+  /** Returns today's seed. It is drawn on the day's first request, so that nobody can practice in advance. */
+  async drawSeed(today: number): Promise<string> {
+    const known = await this.seedOf(today);
+    if (known !== undefined) return known;
+    const drawn = { day: BigInt(today), seed: `0x${randomBytes(32).toString("hex")}` };
+    // The update changes nothing. It makes the statement return the seed of a process that was faster.
+    const { seed } = await (
+      await this.db()
+    )
+      .insertInto("daily_seeds")
+      .values(drawn)
+      .onConflict((conflict) => conflict.column("day").doUpdateSet({ day: drawn.day }))
+      .returning("seed")
+      .executeTakeFirstOrThrow();
+    return seed;
+  }
+
+  /** Stores a run that has been replayed, unless the player already has a score of that day that is at least as high. */
+  async add(game: Game, run: Omit<PublishedRun, "seed">, address: string, nowMs: number): Promise<void> {
+    const { day, owner, signer, signature, log } = run;
+    const best = { score: BigInt(run.score), submitted_at: BigInt(nowMs), address, signer, signature, log };
+    const streak = BigInt(1 + (await this.streakOn(game, owner, day - 1)));
+    await (
+      await this.db()
+    )
+      .insertInto("daily_runs")
+      .values({ ...best, game: BigInt(game.id), first_game: BigInt(firstIdOf(game)), day: BigInt(day), owner, streak })
+      .onConflict((conflict) =>
+        conflict.columns(["game", "day", "owner"]).doUpdateSet(best).where("daily_runs.score", "<", best.score),
+      )
+      .execute();
+  }
+
+  /** Returns a day's scores, including those of `owner` if given. It never reads a log. */
+  async scores(game: Game, day: number, owner?: string): Promise<Omit<Leaderboard, "day" | "today" | "seed">> {
+    const runs = runsOf(await this.db(), game.id, day);
+    const countAbove = async (score: bigint): Promise<number> => {
+      const counted = runs.select((each) => each.fn.countAll<bigint>().as("count")).where("score", ">", score);
+      return Number((await counted.executeTakeFirstOrThrow()).count);
+    };
+    const scores = runs.select(["owner", "score"]);
+    const best = await scores.orderBy("score", "desc").orderBy("submitted_at").limit(TOP_SCORES).execute();
+    const top = best.map((row): DailyScore => ({
+      owner: row.owner,
+      score: Number(row.score),
+      rank: 1 + best.findIndex(({ score }) => score === row.score),
+    }));
+    const players = await countAbove(-1n);
+    if (owner === undefined) return { players, top, streak: 0 };
+    const row = await scores.where("owner", "=", owner).executeTakeFirst();
+    const own = row && { owner, score: Number(row.score), rank: 1 + (await countAbove(row.score)) };
+    const streak = (await this.streakOn(game, owner, day)) || (await this.streakOn(game, owner, day - 1));
+    return { players, top, own, streak };
+  }
+
+  async find(gameId: number, day: number, owner: string): Promise<PublishedRun | undefined> {
+    const runs = runsOf(await this.db(), gameId, day).select(["score", "signer", "signature", "log"]);
+    const [row, seed] = [await runs.where("owner", "=", owner).executeTakeFirst(), await this.seedOf(day)];
+    return row && seed !== undefined ? { ...row, day, owner, seed, score: Number(row.score) } : undefined;
+  }
+
+  /**
+   * Deletes expired days. If the database is still too full, the IP addresses that have the most runs lose their oldest
+   * ones, so that filling it does not push other players out.
+   */
+  async sweep(today: number): Promise<void> {
+    const db = await this.db();
+    for (const table of ["daily_runs", "daily_seeds"] as const)
+      await db
+        .deleteFrom(table)
+        .where("day", "<", BigInt(today - RETAINED_DAYS))
+        .execute();
+    const counted = db.selectFrom("daily_runs").select((each) => each.fn.countAll<bigint>().as("count"));
+    const excess = Number((await counted.executeTakeFirstOrThrow()).count) - this.maxRuns;
+    if (excess <= 0) return;
+    await sql`
+      with ranked as (select game, day, owner, row_number() over (partition by address order by day desc) as of_address
+        from daily_runs)
+      delete from daily_runs where (game, day, owner) in
+        (select game, day, owner from ranked order by of_address desc, day limit ${BigInt(excess)})`.execute(db);
+  }
+
+  private async streakOn(game: Game, owner: string, day: number): Promise<number> {
+    const key = { owner, first_game: BigInt(firstIdOf(game)), day: BigInt(day) };
+    const streaks = (await this.db()).selectFrom("daily_runs").select("streak");
+    return Number((await streaks.where((where) => where.and(key)).executeTakeFirst())?.streak ?? 0);
+  }
+
+  /** Migrates the database on first use, so that the web server also starts while the database is down. */
+  private async db(): Promise<Kysely<RunTables>> {
+    await (this.migrated ??= migrate(this.engine, RUNS_SCHEMA)).catch((error: unknown) => {
+      this.migrated = undefined;
+      throw error;
+    });
+    return this.engine.db;
+  }
+}
+
+const runsOf = (db: Kysely<RunTables>, gameId: number, day: number) =>
+  db.selectFrom("daily_runs").where((where) => where.and({ game: BigInt(gameId), day: BigInt(day) }));

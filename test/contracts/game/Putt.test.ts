@@ -1,0 +1,127 @@
+import { expect } from "chai";
+import { getBytes } from "ethers";
+import { artifacts, ethers } from "hardhat";
+import { RUN_LIMITS } from "../../../protocol/game/runs";
+import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { NEXT_HOLE, PUTT, readPutt, shotOf, type Point, type PuttView } from "../../../sdk/games/putt";
+import { testRules, type TestRules } from "../../../sdk/rules/testRules";
+import type { Putt } from "../../../typechain-types";
+import { bestShot } from "../../support/games/puttPlayer";
+import { Random } from "../../support/random";
+
+const UP = -Math.PI / 2;
+const MAX_MOVES = PUTT.holes * (PUTT.maxStrokes + 1);
+const kindAt = ({ tiles }: PuttView, [x, y]: Point) =>
+  x < PUTT.columns ? tiles[Math.floor(y) * PUTT.columns + Math.floor(x)] : undefined;
+
+interface Layout {
+  /** The kind of tile that fills row 6, as the contract numbers it. */
+  readonly barrier?: number;
+  readonly cupRow?: number;
+  readonly coinRow?: number;
+  readonly hole?: number;
+  readonly strokes?: number;
+}
+
+/** Returns a state with the ball in the middle of row 8, and the cup and a coin straight above it if they have a row. */
+function stateOf({ barrier = 0, cupRow, coinRow, hole = 0, strokes = 0 }: Layout): string {
+  const course = Array.from({ length: 9 }, (_, x) => BigInt(barrier) << BigInt(2 * (54 + x))).reduce((a, b) => a | b);
+  const [cup, coin] = [cupRow, coinRow].map((row) => (row === undefined ? 0 : 9 * row + 4));
+  const types = "uint256 uint256 uint8 uint8 uint8 uint8 uint16 uint16 uint16 uint8 uint8 uint16".split(" ");
+  return ethers.solidityPacked(types, [0, course, hole, 0, strokes, 0, 0, 4.5 * 4_096, 8.5 * 4_096, cup, coin, 0xffff]);
+}
+
+describe("Putt", () => {
+  let putt: Putt;
+  let rules: TestRules;
+
+  before(async () => {
+    putt = await ethers.deployContract("Putt");
+    const { abi } = await artifacts.readArtifact("Putt");
+    rules = await testRules({ abi, deployedBytecode: SAMPLE_RULES.Putt, callGas: SAMPLE_CALL_GAS.Putt });
+  });
+
+  const shoot = async (layout: Layout, power: number, angle = UP): Promise<PuttView> =>
+    readPutt(getBytes(await putt.play(stateOf(layout), 0, shotOf(angle, power))));
+
+  it("sinks a slow ball for 100 points less per stroke, and lets a fast one roll over the cup", async () => {
+    expect(await shoot({ cupRow: 6 }, 0.3)).to.include({ phase: "sunk", points: 800 });
+    expect(await shoot({ cupRow: 6, strokes: 7 }, 0.3)).to.include({ phase: "sunk", points: 100 });
+    expect(await shoot({ cupRow: 7 }, 0.7)).to.include({ phase: "aiming", points: 0 });
+  });
+
+  it("bounces off walls and edges, slows down in sand, and pays for a coin once", async () => {
+    const bounced = await shoot({ barrier: 1, coinRow: 7 }, 0.3);
+    expect(bounced.ball[1]).to.be.above(8.5);
+    expect(bounced).to.deep.include({ points: 75, coins: [] });
+    expect((await shoot({}, 0.7, Math.PI)).ball[0]).to.be.above(4.5);
+    expect((await shoot({ barrier: 2 }, 0.4)).ball[1]).to.be.above(3 + (await shoot({}, 0.4)).ball[1]);
+  });
+
+  it("returns a ball from water for a second stroke, and ends a hole after eight strokes", async () => {
+    expect(await shoot({ barrier: 3 }, 0.3)).to.deep.include({ phase: "splashed", strokes: 2, ball: [4.5, 8.5] });
+    expect(await shoot({ barrier: 3, strokes: 6 }, 0.3)).to.include({ phase: "missed", points: 0 });
+    expect(await shoot({ strokes: 7 }, 0.1)).to.include({ phase: "missed" });
+  });
+
+  it("adds obstacles from hole to hole, and ends after the fifth", async () => {
+    const kindsIn = (state: string): string => [...new Set(readPutt(getBytes(state)).tiles)].sort().join();
+    const kinds = [kindsIn(await putt.start("0x01", 1))];
+    for (let hole = 0; hole < PUTT.holes; hole++) {
+      const sunk = await putt.play(stateOf({ hole, cupRow: 7 }), 0, shotOf(UP, 0.2));
+      expect([await putt.score(sunk), await putt.turn(sunk)]).to.deep.equal([800n, 0n]);
+      expect(await putt.outcome(sunk)).to.deep.equal([hole === 4, [10_000n]]);
+      for (const move of ["0x01", "0x0001"])
+        await expect(putt.play(sunk, 0, move)).to.be.revertedWithCustomError(
+          putt,
+          hole === 4 ? "GameIsOver" : "IllegalMove",
+        );
+      if (hole < 4) kinds.push(kindsIn(await putt.play(sunk, 0, NEXT_HOLE)));
+    }
+    const [dry, wet] = ["grass,sand,wall", "grass,sand,wall,water"];
+    expect(kinds).to.deep.equal(["grass,wall", dry, wet, dry, wet]);
+  });
+
+  it("rejects other players, malformed input and too much power, and lets the player give up", async () => {
+    const state = stateOf({});
+    await expect(putt.start("0x", 2)).to.be.revertedWithCustomError(putt, "PlayersOutOfRange");
+    await expect(putt.play(state, 1, "0x0001")).to.be.revertedWithCustomError(putt, "NotYourTurn");
+    await expect(putt.score(state.slice(0, -2))).to.be.revertedWithCustomError(putt, "IllegalState");
+    for (const move of ["0x00", "0x000000", "0x7f01", "0x8000"])
+      await expect(putt.play(state, 0, move)).to.be.revertedWithCustomError(putt, "IllegalMove");
+    for (const ended of [await putt.play(state, 0, "0x"), await putt.expire(state)])
+      await expect(putt.expire(ended)).to.be.revertedWithCustomError(putt, "GameIsOver");
+  });
+
+  it("keeps the ball on the course and out of walls, within its gas [gas]", async () => {
+    const [random, heaviest] = [new Random(64), { used: 0n }];
+    await rules.play(getBytes(stateOf({})), 0n, shotOf(-2.1, 1), heaviest);
+    for (let seed = 0; seed < 10; seed++) {
+      let state = await rules.start(Uint8Array.of(seed), 1n);
+      for (let moves = 1; !(await rules.outcome(state, 1n)).over; moves++) {
+        const [{ phase }, meter] = [readPutt(state), { used: 0n }];
+        const move = phase === "sunk" || phase === "missed" ? NEXT_HOLE : shotOf(random.below(628) / 100, 1);
+        state = await rules.play(state, 0n, move, meter);
+        const view = readPutt(state);
+        expect(view.path.filter((point) => (kindAt(view, point) ?? "wall") === "wall")).to.deep.equal([]);
+        expect(moves).to.be.below(MAX_MOVES);
+        if (meter.used > heaviest.used) heaviest.used = meter.used;
+      }
+    }
+    expect(1.5 * Number(heaviest.used)).to.be.at.most(SAMPLE_CALL_GAS.Putt);
+    expect(MAX_MOVES * SAMPLE_CALL_GAS.Putt).to.be.below(RUN_LIMITS.gas);
+  });
+
+  it("generates holes that can be sunk [gas]", async () => {
+    let state = await rules.start(Uint8Array.of(7), 1n);
+    while (!(await rules.outcome(state, 1n)).over) {
+      state = await rules.play(
+        state,
+        0n,
+        readPutt(state).phase === "sunk" ? NEXT_HOLE : shotOf(...(await bestShot(rules, state))),
+      );
+      expect(readPutt(state).phase).not.to.equal("missed");
+    }
+  });
+});

@@ -1,0 +1,208 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { id } from "ethers";
+import { DAY_MS, runMessage, type Leaderboard, type PublishedRun } from "../../../protocol/api/daily";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
+import { RUN_LIMITS, encodeLog } from "../../../protocol/game/runs";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { openEngine } from "../../../runtime/sql/openEngine";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { systemClock } from "../../../runtime/systemClock";
+import { createRulesEvm } from "../../../sdk/rules/evmRules";
+import { Run } from "../../../sdk/rules/run";
+import { ask } from "../../../sdk/site/server";
+import { Replayer } from "../../../services/web/daily/replayer";
+import { RETAINED_DAYS, RunStore, type RunTables } from "../../../services/web/daily/runStore";
+import { codeOf } from "../../support/failures";
+import { ticTacToeRules } from "../../support/games/ticTacToeRules";
+import { withScene } from "../../support/scenes/layer2Scene";
+import { NETWORK, startPlaySite } from "../../support/scenes/playScene";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const PUTT_ID = 9;
+/** A run of Putt that takes one shot and gives up. */
+const SHORT_RUN = encodeLog([Uint8Array.of(0, -100), new Uint8Array()]);
+const PUTT = { code: SAMPLE_RULES.Putt, callGas: MAX_CALL_GAS, seed: id("seed") };
+
+/** Starts a site whose clock stands at yesterday's last millisecond, so that no key expires when the day ends. */
+async function startSite(scene: Parameters<typeof startPlaySite>[0]) {
+  const time = { ms: Math.floor(Date.now() / DAY_MS) * DAY_MS - 1 };
+  const { server, player, close } = await startPlaySite(scene, {
+    store: { sqlite: join(temporaryFolder("daily-"), "store.sqlite") },
+    network: () => ({ ...NETWORK, chainId: 56, games: { ...NETWORK.games, Putt: PUTT_ID } }),
+    clock: { ...systemClock, now: () => time.ms, monotonic: () => 0 },
+  });
+  const [ada, eve] = [await player(0), await player(1)];
+  const read = <Value = Leaderboard>(path = "") => ask<Value>(server, `/daily/${PUTT_ID}${path}`);
+  const { day, seed = "" } = await read();
+  /** Submits Ada's run. `signed` changes it before it is signed, and `sent` afterwards. */
+  const submit = async (signed = {}, sent = {}, { signer = ada, gameId = PUTT_ID } = {}) => {
+    const run = { day, owner: ada.address, log: SHORT_RUN, ...signed };
+    const signature = await signer.signText(runMessage(gameId, { seed, ...run }));
+    return ask<Leaderboard>(server, `/daily/${PUTT_ID}`, {
+      ...run,
+      seed: undefined,
+      account: ada.account.index,
+      signature,
+      ...sent,
+    });
+  };
+  return { server, time, ada, eve, day, seed, read, submit, close };
+}
+
+const withSite = (test: (site: Awaited<ReturnType<typeof startSite>>) => Promise<void>) => () =>
+  withScene(ticTacToeRules, 1_000n, async (scene) => {
+    const site = await startSite(scene);
+    await test(site).finally(site.close);
+  });
+
+describe("A daily challenge", () => {
+  it(
+    "shows a score at once, and its log only when no run can use that seed any more [DAILY-2]",
+    withSite(async ({ time, ada, day, seed, read, submit }) => {
+      const own = {
+        owner: ada.address,
+        rank: 1,
+        score: Run.replay(await createRulesEvm(), { ...PUTT, seed }, SHORT_RUN).score,
+      };
+      expect(await submit()).to.deep.equal({ day, today: day, seed, players: 1, top: [own], own, streak: 1 });
+      expect(await codeOf(read(`/${day}/${ada.address}`))).to.equal("DAY_NOT_OVER");
+      expect(await codeOf(read(`?day=${day + 1}`))).to.equal("UNKNOWN");
+      time.ms++;
+      expect(await read<PublishedRun>(`/${day}/${ada.address}`)).to.include({ log: SHORT_RUN, seed, signer: ada.key });
+      expect(await codeOf(submit())).to.equal("WRONG_DAY");
+      expect(await read(`?player=${ada.address}`))
+        .to.include({ day: day + 1, players: 0, streak: 1 })
+        .and.not.include({ seed });
+    }),
+  );
+
+  it(
+    "rejects forged, illegal and oversized runs, and a flood [DAILY-1]",
+    withSite(async ({ server, eve, day, read, submit }) => {
+      const attempts = {
+        FORGED: [
+          () => submit({}, {}, { signer: eve }),
+          () => submit({}, { account: eve.account.index }, { signer: eve }),
+          () => submit({}, {}, { gameId: 1 }),
+          () => submit({}, { log: "0x00" }),
+          () => submit({ seed: id("another site") }),
+        ],
+        BAD_REQUEST: [() => submit({}, { score: 5_000 }), () => submit({ log: "0x0" })],
+        WRONG_DAY: [() => submit({ day: day + 1 }), () => submit({ day: day - 1 })],
+        ILLEGAL_MOVE: ["0x027f7f00", "0x0000", "0x0200"].map((log) => () => submit({ log })),
+        RUN_UNFINISHED: [() => submit({ log: "0x" })],
+        RUN_TOO_LONG: [() => submit({ log: `0x${"00".repeat(RUN_LIMITS.logBytes + 1)}` })],
+        UNKNOWN: [() => ask(server, "/daily/1")],
+      };
+      for (const [code, some] of Object.entries(attempts))
+        for (const attempt of some) expect(await codeOf(attempt()), `${attempt}`).to.equal(code);
+      expect(await read()).to.include({ players: 0 });
+      for (let count = 0; count < 20; count++) await submit({ day: 1 }).catch(() => undefined);
+      expect(await codeOf(submit())).to.equal("RATE_LIMITED");
+    }),
+  );
+});
+
+describe("The replay of runs [DAILY-3]", () => {
+  let replayer: Replayer;
+  const replay = (address: string, setup = PUTT, log = SHORT_RUN) =>
+    replayer.scoreOf({ id: address, address }, setup, log);
+
+  before(() => void (replayer = new Replayer()));
+  after(() => replayer.close());
+
+  it("ends rules that loop forever, and a game that never ends", async () => {
+    expect(await codeOf(replay("127.0.0.1", { ...PUTT, code: "0x5b5f56" }))).to.equal("RULES_FAILED");
+    // These rules burn gas by touching high memory. They return "not over" to `outcome`, and otherwise a state.
+    const [burn, branch] = ["620800005150", `5f3560e01c63${id("outcome(bytes)").slice(2, 10)}14602157`];
+    const code = `0x${burn}${branch}60205f52600160205260605ff35b6040602052600160405260805ff3`;
+    expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(10)}`))).to.equal("RUN_UNFINISHED");
+    expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(100)}`))).to.equal("RUN_TOO_LONG");
+  });
+
+  it("lets another address go ahead of a flood, and bounds the flood's queue", async () => {
+    const order: string[] = [];
+    const addresses = ["127.0.0.2", "127.0.0.2", "127.0.0.2", "127.0.0.3"];
+    await Promise.all(
+      addresses.map((address) =>
+        replay(address).then(
+          () => order.push(address),
+          ({ code }) => order.push(code),
+        ),
+      ),
+    );
+    expect(order).to.deep.equal(["RATE_LIMITED", "127.0.0.2", "127.0.0.3", "127.0.0.2"]);
+  });
+});
+
+for (const kind of ["SQLite", "PostgreSQL"]) {
+  describe(`The runs in ${kind}`, () => {
+    let postgres: LocalPostgres | undefined;
+    let engine: SqlEngine<RunTables>;
+    let store: RunStore;
+    let count = 0;
+    const add = (owner: string, day: number, score: number, address = "home", gameId = 1) =>
+      store.add(
+        { id: gameId, versions: [1, 2] },
+        { owner, day, score, log: `${score}`, signer: "", signature: "" },
+        address,
+        ++count,
+      );
+    const scores = (day: number, owner?: string) => store.scores({ id: 1 }, day, owner);
+
+    before(async () => {
+      postgres = kind === "SQLite" ? undefined : await startPostgres();
+      engine = openEngine(
+        postgres ? { postgres: await postgres.createDatabase("runs") } : { sqlite: ":memory:" },
+        () => undefined,
+      );
+      store = new RunStore(engine, 3);
+    });
+    beforeEach(() => store.sweep(1_000));
+    after(() => engine.close().finally(() => postgres?.stop()));
+
+    it("have one seed per day, even if two servers draw it at once", async () => {
+      const [one, other] = await Promise.all([store, store].map((each) => each.drawSeed(1)));
+      expect(one)
+        .to.equal(other)
+        .and.not.equal(await store.drawSeed(2));
+    });
+
+    it("keep each player's best, and give equal scores the same rank", async () => {
+      await store.drawSeed(1);
+      for (const [owner, score] of [
+        ["a", 1],
+        ["b", 7],
+        ["a", 7],
+        ["b", 7],
+        ["a", 2],
+        ["c", 0],
+      ] as const)
+        await add(owner, 1, score);
+      const { top, own, players } = await scores(1, "c");
+      expect(top.map(({ rank, owner }) => rank + owner)).to.deep.equal(["1b", "1a", "3c"]);
+      expect([own, players]).to.deep.equal([top[2], 3]);
+      expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "7" });
+    });
+
+    it("continue a streak across versions, and end it after a missed day", async () => {
+      await add("a", 1, 1);
+      await add("a", 2, 1, "home", 2);
+      for (const day of [3, 3, 6]) await add("a", day, count);
+      const streaks = await Promise.all([3, 4, 5, 6].map(async (day) => (await scores(day, "a")).streak));
+      expect(streaks).to.deep.equal([3, 3, 0, 1]);
+    });
+
+    it("expire, and give way at the address that has the most", async () => {
+      await add("a", 1, 1);
+      for (const owner of "vwxyz") await add(owner, 2, 9, "flood");
+      const players = async (): Promise<number[]> => [(await scores(1)).players, (await scores(2)).players];
+      await store.sweep(1 + RETAINED_DAYS);
+      expect(await players()).to.deep.equal([1, 2]);
+      await store.sweep(2 + RETAINED_DAYS);
+      expect(await players()).to.deep.equal([0, 2]);
+    });
+  });
+}
