@@ -19,14 +19,17 @@ const REQUEST_BYTES = 100_000;
 const MIB = 2 ** 20;
 /** The memory limits for uploads in progress, in bytes. Each upload counts as at least one mebibyte. */
 const UPLOADS = { total: 384 * MIB, perAddress: 96 * MIB, perClient: 64 * MIB } as const;
+/** The limits on concurrent downloads of more than one block. Each holds a block and the buffers of several sockets. */
+export const LARGE_DOWNLOADS = { total: 128, perAddress: 32, perClient: 32 } as const;
 
 /**
- * Enforces the file server's per-client limits on requests and bytes per second, and on the memory used by uploads in
- * progress.
+ * Enforces the file server's per-client limits on requests and bytes per second, and on the memory used by uploads and
+ * downloads in progress.
  */
 export class Allowance {
   private readonly rate: ClientRateLimit;
   private readonly uploads = new FairCounter(UPLOADS);
+  private readonly downloads = new FairCounter(LARGE_DOWNLOADS);
 
   constructor(perSecond: number, clock: Pick<Clock, "monotonic">) {
     const burst = BURST_SECONDS * perSecond;
@@ -48,6 +51,17 @@ export class Allowance {
 
   charge(client: Client, bytes: number): void {
     this.rate.charge(client, bytes / REQUEST_BYTES);
+  }
+
+  /**
+   * Counts a large download until the returned function is called.
+   * @param interrupt Called if the download must make room for one from an address that has fewer.
+   * @throws `BUSY` if too many are in progress.
+   */
+  startDownload(client: Client, interrupt: () => void): () => void {
+    const release = this.downloads.acquire(client, interrupt);
+    if (release === undefined) throw new HttpError(503, "BUSY", "Too many downloads are in progress. Try again later.");
+    return release;
   }
 
   /**

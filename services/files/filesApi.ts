@@ -4,8 +4,9 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileAvailability, type NamedBy } from "../../protocol/api/fileServerApi";
-import { CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
+import { BLOCK_BYTES, CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { EDGE } from "../../protocol/apps/world/scene";
+import { afterDownload } from "../../runtime/http/afterDownload";
 import { clientOf } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
@@ -13,6 +14,7 @@ import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { FileServer } from "./fileServer";
 import { missing } from "./store/fileStore";
+import { SharedBlocks } from "./store/sharedBlocks";
 import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
 /**
@@ -123,6 +125,12 @@ async function bodyOf(request: IncomingMessage, size: number): Promise<Buffer> {
 }
 
 function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServer): void {
+  const blocks = new SharedBlocks(store);
+  const blockFor = (reply: FastifyReply, cid: string): Promise<Buffer | undefined> => {
+    const { bytes, release } = blocks.hold(cid);
+    afterDownload(reply, release);
+    return bytes;
+  };
   app.get<Named>("/files/:cid", async (request, reply) => {
     const { cid } = request.params;
     bans.require(cid);
@@ -130,10 +138,16 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
     if (leaves === undefined) throw missing(cid);
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const [from, to] = rangeOf(request, reply, size);
+    if (request.method !== "HEAD" && to - from > BLOCK_BYTES) {
+      const release = allowance.startDownload(clientOf(request), () => request.socket.destroy());
+      afterDownload(reply, release);
+    }
     if (request.method !== "HEAD") allowance.require(clientOf(request), 0, to - from);
     reply.headers({ ...FILE_HEADERS, "accept-ranges": "bytes", "content-length": to - from });
     if (request.method === "HEAD") return reply.send(Readable.from([]));
-    return reply.send(Readable.from(store.read(leaves, from, to), { objectMode: false }));
+    const content = Readable.from(blocks.read(leaves, from, to), { objectMode: false });
+    afterDownload(reply, () => content.destroy());
+    return reply.send(content);
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
     const [{ cid }, { format = "raw" }] = [request.params, request.query];
@@ -141,7 +155,7 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
     bans.require(cid);
     const size = CID.test(cid) ? await store.sizeOf(cid) : undefined;
     allowance.require(clientOf(request), 0, size);
-    const block = size !== undefined ? await store.block(cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
+    const block = size !== undefined ? await blockFor(reply, cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
     if (block === undefined) throw missing(cid);
     return reply.headers({ ...FILE_HEADERS, "content-type": "application/vnd.ipld.raw" }).send(block);
   });

@@ -83,19 +83,12 @@ export class FileStore {
     return { blocks: [...leaves, cid], size: size || undefined };
   }
 
-  /**
-   * Streams the bytes of a file from offset `from` (inclusive) to `to` (exclusive). Throws UNKNOWN if a leaf block is
-   * no longer stored.
-   */
-  async *read(leaves: readonly FileId[], from = 0, to = Infinity): AsyncGenerator<Buffer> {
-    let at = 0;
-    for (const { cid, size } of leaves) {
-      if (at < to && at + size > from) {
-        const block = await this.block(cid);
-        if (block === undefined) throw missing(cid);
-        yield block.subarray(Math.max(0, from - at), Math.min(size, to - at));
-      }
-      at += size;
+  /** Yields the leaf blocks of a file. Throws UNKNOWN if one of them is no longer stored. */
+  async *read(leaves: readonly FileId[]): AsyncGenerator<Buffer> {
+    for (const { cid } of leaves) {
+      const block = await this.block(cid);
+      if (block === undefined) throw missing(cid);
+      yield block;
     }
   }
 
