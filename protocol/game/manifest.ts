@@ -3,7 +3,7 @@ import { CID, type FileId } from "../files/cid";
 import { SECURE_URL, isRedirectUri } from "./redirects";
 
 /** The maximum size of each kind of file in a published game, in bytes. */
-export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
+export const MAX_BYTES = { manifest: 16_384, board: 64_000_000, picture: 256_000, wearable: 262_144 } as const;
 /** The maximum number of items in a manifest. */
 export const MAX_ITEMS = 32;
 

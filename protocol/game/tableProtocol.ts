@@ -37,6 +37,17 @@ export interface TableMessage {
   readonly isMuted?: boolean;
   /** True until the player has finished a game of this kind on this device. The board can then explain its rules. */
   readonly isFirstGame?: boolean;
+  /** Each seat's name, as the host shows it. Players choose their names, so display them as text, never as HTML. */
+  readonly names?: readonly string[];
+  /** The running clock. It is absent in a game without time limits, in a replay and after the end. */
+  readonly clock?: {
+    /** The seats that must move. */
+    readonly seats: readonly number[];
+    /** When their time runs out, on the scale of this device's `Date.now()`. It is accurate to about a second. */
+    readonly deadlineMs: number;
+    /** The table's time limit for one move. */
+    readonly moveSeconds: number;
+  };
 }
 
 /** What a board reports about a finished game, for the host's result screen. It has no effect on the payout. */
@@ -123,7 +134,7 @@ export const boardHeaders = (embedder = "'self'") => ({
     "style-src 'unsafe-inline'",
     "img-src data: blob:",
     "media-src data: blob:",
-    "font-src data:",
+    "font-src data: blob:",
     "connect-src data: blob:",
     "base-uri 'none'",
     "form-action 'none'",

@@ -4,7 +4,7 @@ import { BoardHost, type HostOptions, type Play, type Position } from "./host";
 /** The part of an `<iframe>` that is used here. */
 export interface Frame {
   src: string;
-  readonly contentWindow: { postMessage(message: string, origin: string, transfer: never[]): void } | null;
+  readonly contentWindow: { postMessage(message: unknown, origin: string, transfer: never[]): void } | null;
   setAttribute(name: string, value: string): void;
   addEventListener(type: "load", listener: () => void): void;
   remove(): void;
@@ -17,6 +17,10 @@ export interface FrameOptions extends HostOptions {
    * an untrusted board from another registrable domain than the page, or it can freeze the page in Firefox.
    */
   readonly url: string;
+  /** The board's HTML, if the page has downloaded it. `url` must then be a site's `/boards/<cid>?loader`. */
+  readonly html?: Blob | undefined;
+  /** Called when the board has loaded. */
+  readonly onLoad?: () => void;
   /** Handles the board's moves, for example by passing them to `Table.play` or `LocalTable.play`. */
   readonly play: Play;
   /** Called after the frame has been removed because the board navigated to another page. */
@@ -45,7 +49,7 @@ export interface FramedBoard {
  * board.show(position);
  * ```
  */
-export function frameBoard(frame: Frame, { url, play, onEscape, ...options }: FrameOptions): FramedBoard {
+export function frameBoard(frame: Frame, { url, html, play, onLoad, onEscape, ...options }: FrameOptions): FramedBoard {
   const { port1, port2 } = new MessageChannel();
   const host = new BoardHost((message) => port1.postMessage(message), play, options);
   (port1 as unknown as Port).onmessage = ({ data }: { readonly data: unknown }) => void host.receive(data);
@@ -54,19 +58,22 @@ export function frameBoard(frame: Frame, { url, play, onEscape, ...options }: Fr
     frame.remove();
   };
   // Buffer the last two positions, so that a board that loads late can tell what the last move changed.
-  let [loads, early] = [0, [] as readonly Position[]];
+  let [loads, early] = [html ? -1 : 0, [] as readonly Position[]];
   frame.addEventListener("load", () => {
-    if (++loads > 1) {
+    // The loader replaces its document with the HTML, which causes one more load event.
+    if (++loads === 0) return frame.contentWindow?.postMessage(html, "*", []);
+    if (loads > 1) {
       close();
       return onEscape?.();
     }
     frame.contentWindow?.postMessage("table", "*", [port2 as never]);
     for (const each of early) host.show(each === early.at(-1) ? each : { ...each, canPlay: false });
+    onLoad?.();
   });
   frame.setAttribute("sandbox", "allow-scripts");
   frame.src = url;
   return {
     close,
-    show: (position) => (loads === 0 ? void (early = [...early.slice(-1), position]) : host.show(position)),
+    show: (position) => (loads < 1 ? void (early = [...early.slice(-1), position]) : host.show(position)),
   };
 }

@@ -81,8 +81,9 @@ async function show(): Promise<void> {
   const table = await LocalTable.start(rules, items, (positions) => {
     const [first] = positions as [(typeof positions)[number]];
     status.textContent = `State ${first.state}${first.shares ? `. Game over, with shares ${first.shares.join(" : ")}` : ""}`;
+    const names = positions.map((_, seat) => `Seat ${seat + 1}`);
     boards.forEach((board, seat) =>
-      board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
+      board.show({ ...(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }), names }),
     );
   });
   if (table === undefined) status.textContent = "The rules could not start a game for this table.";

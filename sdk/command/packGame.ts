@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
 import { join, resolve } from "node:path";
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
 import * as z from "zod";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { type FileId } from "../../protocol/files/cid";
@@ -8,6 +9,29 @@ import { MAX_BYTES, isPicture, manifestSchema, type Manifest } from "../../proto
 import { CommandError } from "./commandError";
 
 export const GAME_FILE = "game.json";
+
+/** The extensions of the files that a board can import as `data:` URLs. The template's `assets.d.ts` declares them. */
+export const ASSET_TYPES = [
+  ...["png", "webp", "jpg", "svg", "glb"],
+  ...["mp3", "ogg", "wav", "m4a"],
+  ...["woff2", "woff", "ttf", "otf"],
+  ...["wasm", "data", "pck", "bin", "gz"],
+];
+
+/**
+ * Emscripten's scripts load modules such as `fs` in branches that run only in Node.js. This plugin leaves those calls in
+ * place unless a package provides the module. A static import of such a module still fails the build.
+ */
+const skipNodeModules: Plugin = {
+  name: "skip-node-modules",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^[a-z]/ }, async ({ path, kind, resolveDir, pluginData: isNested }) => {
+      if (isNested || kind === "import-statement" || !isBuiltin(path)) return undefined;
+      const { errors } = await bundler.resolve(path, { kind, resolveDir, pluginData: true });
+      return errors.length > 0 ? { external: true } : undefined;
+    });
+  },
+};
 
 /** The fields of `game.json` that are not in the manifest, or that hold a path where the manifest has a file ID. */
 const sourceSchema = z.looseObject({
@@ -91,6 +115,11 @@ export async function packGame(folder: string): Promise<PackedGame> {
     return add(bytes);
   };
   const board = source.board.endsWith(".html") ? read(join(folder, source.board)) : await bundle(folder, source.board);
+  if (board.length > MAX_BYTES.board)
+    throw new CommandError(
+      `The board has ${board.length} bytes, but the limit is ${MAX_BYTES.board}. Imported files grow by a third, so ` +
+        "compress or remove the largest ones.",
+    );
   const items = source.items.map((item) => ({
     ...item,
     picture: picture(item.picture),
@@ -108,12 +137,11 @@ export async function packGame(folder: string): Promise<PackedGame> {
 
 /** Bundles a script and everything that it imports into a single HTML file. */
 export async function bundle(folder: string, entry: string): Promise<Uint8Array> {
-  const inlined = ["png", "webp", "jpg", "svg", "mp3", "ogg", "woff2", "glb"].map(
-    (type) => [`.${type}`, "dataurl"] as const,
-  );
+  const inlined = ASSET_TYPES.map((type) => [`.${type}`, "dataurl"] as const);
   const { outputFiles } = await build({
     ...{ absWorkingDir: resolve(folder), entryPoints: [entry], outdir: "board", loader: Object.fromEntries(inlined) },
     ...{ bundle: true, minify: true, write: false, target: "es2022", logLevel: "silent", charset: "utf8" },
+    ...{ plugins: [skipNodeModules], define: { "import.meta.url": "location.href" } },
   }).catch((cause: Error): never => {
     throw new CommandError(`Could not bundle ${entry}. ${cause.message}`, { cause });
   });

@@ -7,6 +7,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
 import { boardHeaders } from "../../protocol/game/tableProtocol";
+import { afterDownload } from "../../runtime/http/afterDownload";
 import { clientOf, headersFor } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
@@ -14,11 +15,14 @@ import { fetchBlock } from "../../sdk/files/fetchFile";
 import { squareQuery } from "../files/filesApi";
 import { Bans } from "../files/pinning/bans";
 import { gridAt } from "../files/pinning/sources";
+import { BOARD_LOADER } from "./boardLoader";
 import { acceptsGzip } from "./forward";
 import { CONTENT_ROUTES, isForFiles, redirectTo } from "./origins";
 import type { WebConfig } from "./webConfig";
 
 const IDLE_TIMEOUT_MS = 30_000;
+/** The number of responses that may be compressed at once, at about 300 kB each. Further ones are sent uncompressed. */
+export const MAX_COMPRESSIONS = 16;
 /** Statuses and headers of the files service that are passed on. */
 const STATUSES = [200, 206];
 const FAILURES = [400, 403, 404, 410, 413, 416, 422, 429, 431, 503, 507];
@@ -29,10 +33,17 @@ const CHANGING = { "cache-control": "no-store" } as const;
 const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as const;
 /** Caches must not answer a navigation with a board that they stored for a frame. */
 const VARY = { vary: "accept-encoding, sec-fetch-dest" } as const;
-/** Clients may remember a redirect to the files origin for an hour. */
-const REDIRECT = { "cache-control": "max-age=3600", ...VARY } as const;
+/** Clients may remember a redirect to the files origin, and the board loader, for an hour. */
+const FOR_AN_HOUR = { "cache-control": "max-age=3600", ...VARY } as const;
 
 type FileSettings = Pick<WebConfig, "appDirectory" | "files" | "fallback" | "origin" | "filesOrigin">;
+
+interface Upstream extends FileSettings {
+  /** The responses that are being compressed. */
+  readonly compressing: Set<FastifyReply>;
+}
+
+const hasFlag = ({ query }: FastifyRequest, name: string): boolean => name in (query as object);
 
 const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "expected a file's CID") });
 
@@ -72,7 +83,7 @@ const admitContent =
     if (isBoard && request.headers["sec-fetch-dest"] !== "iframe")
       throw new HttpError(403, "FRAME_REQUIRED", "A board can be shown only inside the web app. Open its game there.");
     if (isForFiles(request, filesOrigin) || sampleFile(request, appDirectory) !== undefined) return undefined;
-    if (filesOrigin !== undefined) return redirectTo(filesOrigin, request, reply.headers(REDIRECT));
+    if (filesOrigin !== undefined) return redirectTo(filesOrigin, request, reply.headers(FOR_AN_HOUR));
     if (isBoard) throw samplesOnly();
     return undefined;
   };
@@ -85,12 +96,14 @@ const admitContent =
 export async function addFileRoutes(outer: FastifyInstance, settings: FileSettings): Promise<void> {
   const { appDirectory, fallback, origin, filesOrigin } = settings;
   const [origins, bans] = [fallback?.peers ?? [], new Bans(fallback?.denylist ?? [])];
+  const upstream: Upstream = { ...settings, compressing: new Set() };
   const serve = async (request: FastifyRequest, reply: FastifyReply, headers: object = {}) => {
     const sample = sampleFile(request, appDirectory);
-    return sample === undefined ? pass(request, reply, settings, headers) : sendSample(request, reply, sample, headers);
+    return sample === undefined ? pass(request, reply, upstream, headers) : sendSample(request, reply, sample, headers);
   };
-  const serveBoard = (request: FastifyRequest, reply: FastifyReply) => {
+  const serveBoard = async (request: FastifyRequest, reply: FastifyReply) => {
     const sandbox = boardHeaders(isForFiles(request, filesOrigin) ? origin : undefined);
+    if (hasFlag(request, "loader")) return reply.headers({ ...sandbox, ...FOR_AN_HOUR }).send(BOARD_LOADER);
     return serve(request, reply, { ...sandbox, ...VARY, "content-disposition": "inline" });
   };
   const serveTorrent = (request: FastifyRequest, reply: FastifyReply) =>
@@ -101,7 +114,7 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
     });
   const forward = (headers: object) => (request: FastifyRequest, reply: FastifyReply) => {
     parseRequest(named.partial(), request.params);
-    return pass(request, reply, settings, headers);
+    return pass(request, reply, upstream, headers);
   };
   const blockOfPeers = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const { cid } = parseRequest(named, request.params);
@@ -139,7 +152,7 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
 }
 
 /** Forwards a request to the `files` service, and passes on its response with headers that are built here. */
-async function pass(request: FastifyRequest, reply: FastifyReply, settings: FileSettings, own: object) {
+async function pass(request: FastifyRequest, reply: FastifyReply, settings: Upstream, own: object) {
   const { method, url, raw } = request;
   // The service puts this origin into torrents and magnet links.
   const [protocol, host] = settings.filesOrigin?.split("://") ?? [request.protocol, request.host];
@@ -171,10 +184,14 @@ async function pass(request: FastifyRequest, reply: FastifyReply, settings: File
   if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesUnavailable();
   reply.status(status).headers({ ...FILE_HEADERS, ...own });
   if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response);
-  if ((path !== url || url.startsWith("/grid")) && status === 200 && acceptsGzip(request))
+  const isText = path !== url || url.startsWith("/grid") || (url.startsWith("/ipfs/") && hasFlag(request, "gzip"));
+  if (isText && status === 200 && acceptsGzip(request) && settings.compressing.size < MAX_COMPRESSIONS) {
+    settings.compressing.add(reply);
+    afterDownload(reply, () => settings.compressing.delete(reply));
     return reply
       .headers({ "content-encoding": "gzip", ...VARY })
       .send(pipeline(response, createGzip(), () => undefined));
+  }
   for (const name of PASSED) if (response.headers[name] !== undefined) reply.header(name, response.headers[name]);
   return reply.send(response);
 }

@@ -1,14 +1,18 @@
+import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { freePort } from "../../../devnet/nodes/nodes";
+import { until } from "../../../devnet/site/passTime";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { boardHeaders } from "../../../protocol/game/tableProtocol";
 import { gameUri } from "../../../protocol/game/versions";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
+import { LARGE_DOWNLOADS } from "../../../services/files/allowance";
 import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
 import { buildFiles } from "../../../services/files/filesApi";
 import { FileServer } from "../../../services/files/fileServer";
@@ -158,6 +162,28 @@ describe("The files of games, through a site", () => {
         Buffer.from(await (await fetch(`${origin}/ipfs/${block.cid}?format=raw`)).arrayBuffer()).equals(block.bytes),
       ).to.equal(true);
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
+  });
+
+  it("serves a board of 64 MB by block while its unread downloads are at their limit, and rejects a larger one", async () => {
+    await start({ requestsPerSecond: 100_000 });
+    const game = gameOf(64_000_000, "abcdefg");
+    expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
+    const larger = Buffer.from(`${game.manifest}`.replace("64000000", "64000001"));
+    uris.set(2, gameUri(fileIdOf(larger).cid));
+    expect(await put(2, larger)).to.equal(422);
+
+    const url = `${origin}/files/${fileIdOf(game.board).cid}`;
+    const open = async () => ((await once(get(url, { agent: false }), "response")) as [IncomingMessage])[0];
+    const unread = await Promise.all(Array.from({ length: LARGE_DOWNLOADS.perClient + 1 }, open));
+    expect(unread.map(({ statusCode }) => statusCode).filter((status) => status !== 200)).to.deep.equal([503]);
+    const leaf = game.board.subarray(0, 2 ** 20);
+    const block = await fetch(`${origin}/ipfs/${fileIdOf(leaf).cid}?gzip`);
+    expect(block.headers.get("content-encoding")).to.equal("gzip");
+    expect(leaf.equals(Buffer.from(await block.arrayBuffer()))).to.equal(true);
+    for (const response of unread) response.destroy();
+    await until("a complete download", async () =>
+      game.board.equals(Buffer.from(await (await fetch(url)).arrayBuffer())),
+    );
   });
 
   it("lists a game only with the manifest that the operator has named, and keeps the board of running tables [FILES-4, FILES-5]", async () => {

@@ -1,9 +1,45 @@
 import { once } from "node:events";
 import { request } from "node:http";
-import { createServer, type AddressInfo, type Socket } from "node:net";
+import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { expect } from "chai";
 import fastify from "fastify";
-import { addFileRoutes } from "../../../services/web/fileRoutes";
+import { until } from "../../../devnet/site/passTime";
+import { MAX_COMPRESSIONS, addFileRoutes } from "../../../services/web/fileRoutes";
+import { listen } from "../../support/endpoints/loopback";
+
+describe("A download through the site", () => {
+  it("is uncompressed while too many others are being compressed, until their connection closes", async () => {
+    const service = await listen(({ url }, response) =>
+      url?.endsWith("endless") ? response.write("a") : response.end("a"),
+    );
+    const app = fastify({ forceCloseConnections: true });
+    let compressed = 0;
+    app.addHook("onSend", async (_request, reply) => void (compressed += Number(reply.hasHeader("content-encoding"))));
+    try {
+      await addFileRoutes(app, { appDirectory: "", files: service.url });
+      const [origin, path] = [await app.listen({ host: "127.0.0.1", port: 0 }), "/ipfs/bafkqaaa?gzip"];
+      const encoding = async () => {
+        const response = await fetch(origin + path);
+        expect(await response.text()).to.equal("a");
+        return response.headers.get("content-encoding");
+      };
+      // The second round needs every slot of the first, including those of responses that never got their turn.
+      for (let round = 0; round < 2; round++) {
+        compressed = 0;
+        const socket = connect(Number(new URL(origin).port), "127.0.0.1");
+        socket.write(
+          `GET ${path}&endless HTTP/1.1\r\nhost: a\r\naccept-encoding: gzip\r\n\r\n`.repeat(MAX_COMPRESSIONS),
+        );
+        await until("all slots to be taken", async () => compressed === MAX_COMPRESSIONS);
+        expect(await encoding()).to.equal(null);
+        socket.destroy();
+        await until("a free slot", async () => (await encoding()) === "gzip");
+      }
+    } finally {
+      await Promise.all([app.close(), service.stop()]);
+    }
+  });
+});
 
 describe("An upload through the site", () => {
   it("smuggles no request in another's name into the service, by a body without a length [WEB-2]", async () => {

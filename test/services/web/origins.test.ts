@@ -92,13 +92,14 @@ describe("A site's two origins", () => {
 
   it("serve a board only to a frame of the site [WEB-11]", async () => {
     for (const origin of [site.origin, site.filesOrigin])
-      for (const cid of [uploaded, sample])
+      for (const cid of [uploaded, sample, `${uploaded}?loader`])
         for (const headers of [{}, ...["document", "embed", "object"].map((each) => ({ "sec-fetch-dest": each }))]) {
           const { statusCode, headers: given } = await ask(origin, `/boards/${cid}`, headers);
           expect([statusCode, given["cache-control"]]).to.deep.equal([403, "no-store"]);
         }
     for (const [origin, cid, ancestor] of [
       [site.filesOrigin, uploaded, site.origin],
+      [site.filesOrigin, `${uploaded}?loader`, site.origin],
       [site.origin, sample, "'self'"],
     ] as const)
       for (const encoding of ["gzip", "identity"]) {
@@ -136,7 +137,7 @@ describe("A site's two origins", () => {
   it("serve only the sample games without a files origin, and other files only as downloads [WEB-10]", async () => {
     const read = (url: string) => ask(single.origin, url, FRAME, single);
     expect([(await read("/games")).json(), (await ask(site.origin, "/games")).json().length]).to.deep.equal([[], 1]);
-    for (const url of ["/games/7", `/boards/${uploaded}`])
+    for (const url of ["/games/7", `/boards/${uploaded}`, `/boards/${uploaded}?loader`])
       expect((await read(url)).json(), url).to.include({ error: "SAMPLES_ONLY" });
     expect((await read(`/boards/${sample}`)).body).to.equal(`${SAMPLE}`);
     for (const route of ["files", "ipfs"])

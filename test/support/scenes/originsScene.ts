@@ -1,7 +1,7 @@
 import type { RequestListener } from "node:http";
 import { freePort } from "../../../devnet/nodes/nodes";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { fileIdOf } from "../../../protocol/files/blocks";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { manifestSchema } from "../../../protocol/game/manifest";
 import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
@@ -18,17 +18,23 @@ const NETWORK: ReadyNetwork = {
 };
 
 /** Returns a stand-in for the files service. Its game 7 has the rules of tic-tac-toe and the given board. */
-function filesWith(board: Uint8Array): RequestListener {
+function filesWith(board: Uint8Array, withheld: ReadonlyMap<string, Promise<number>>): RequestListener {
   const file = fileIdOf(board);
   const manifest = manifestSchema.parse({
-    ...{ name: "Stranger", line: "A line.", picture: file, board: file, practice: true },
+    ...{ name: "Stranger", line: "A line.", picture: { ...file, size: 1 }, board: file, practice: true },
     tables: [{ seats: 2, moves: 9 }],
   });
   const rules = { code: SAMPLE_RULES.TicTacToe, callGas: SAMPLE_CALL_GAS.TicTacToe };
   const game = { id: 7, path: "7", cid: file.cid, manifest, isListed: true, ...rules };
+  const blocks = blocksOf(board);
   return ({ url = "", headers }, response) => {
     const origin = `${headers["x-forwarded-proto"]}://${headers["x-forwarded-host"]}`;
-    if (url.startsWith("/games")) response.end(JSON.stringify(url === "/games" ? [game] : game));
+    const block = blocks.find(({ cid }) => url.startsWith(`/ipfs/${cid}`));
+    if (block !== undefined)
+      void Promise.resolve(withheld.get(block.cid) ?? 200).then((status) =>
+        response.writeHead(status).end(block.bytes),
+      );
+    else if (url.startsWith("/games")) response.end(JSON.stringify(url === "/games" ? [game] : game));
     else response.end(/^\/torrents|\/servers$/.test(url) ? JSON.stringify({ origin }) : board);
   };
 }
@@ -38,7 +44,9 @@ function filesWith(board: Uint8Array): RequestListener {
  * Its only upstream is a stand-in that serves a stranger's game.
  */
 export async function startOriginsScene(appDirectory: string, board: Uint8Array, hasFilesOrigin = true) {
-  const [port, files] = [await freePort(), await listen(filesWith(board))];
+  /** The blocks whose responses wait for a status, by CID. */
+  const withheld = new Map<string, Promise<number>>();
+  const [port, files] = [await freePort(), await listen(filesWith(board, withheld))];
   const [origin, filesOrigin] = [`http://localhost:${port}`, `http://127.0.0.1:${port}`];
   const published = hasFilesOrigin ? { filesOrigin } : {};
   const web = await buildWeb(
@@ -51,7 +59,14 @@ export async function startOriginsScene(appDirectory: string, board: Uint8Array,
     createLog({ operator: "test", level: "silent" }, process.stdout),
   );
   await web.listen({ host: "127.0.0.1", port });
-  return { web, origin, filesOrigin, cid: fileIdOf(board).cid, stop: () => Promise.all([web.close(), files.stop()]) };
+  return {
+    web,
+    withheld,
+    origin,
+    filesOrigin,
+    cid: fileIdOf(board).cid,
+    stop: () => Promise.all([web.close(), files.stop()]),
+  };
 }
 
 export type OriginsScene = Awaited<ReturnType<typeof startOriginsScene>>;

@@ -1,0 +1,59 @@
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { runInNewContext } from "node:vm";
+import { expect } from "chai";
+import { CommandError } from "../../../sdk/command/commandError";
+import { ASSET_TYPES, bundle, packGame, readGameFile } from "../../../sdk/command/packGame";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const TEMPLATE = join(__dirname, "../../../sdk/template");
+
+function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const folder = temporaryFolder("pack-");
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+/** Bundles a script, runs it, and returns the value that it has assigned to `result`. */
+async function resultOf(script: string, files = {}): Promise<string> {
+  const html = Buffer.from(await bundle(folderWith({ ...files, "board.js": script }), "./board.js")).toString();
+  const context = { result: "", location: { href: "https://files.example/" } };
+  runInNewContext(html.split(/<\/?script>/)[1] as string, context);
+  return context.result;
+}
+
+describe("Packing a board", () => {
+  it("embeds every type of file that the template declares", async () => {
+    const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+/g);
+    expect(declared).to.deep.equal(ASSET_TYPES).and.include.members(["wasm", "wav", "ttf"]);
+    const bytes = Buffer.from(Array.from({ length: 256 }, (_, at) => at));
+    for (const type of ASSET_TYPES) {
+      const url = await resultOf(`import url from "./a.${type}"; result = url`, { [`a.${type}`]: bytes });
+      expect(Buffer.from(await (await fetch(url)).arrayBuffer()), type).to.deep.equal(bytes);
+    }
+  });
+
+  it("accepts an engine's branch for Node.js, but no static import of a Node.js module", async () => {
+    const engine = 'if (globalThis.process) { require("fs"); import("node:module"); } result = import.meta.url';
+    expect(await resultOf(engine)).to.equal("https://files.example/");
+    const installed = { "node_modules/events/index.js": 'module.exports = "installed"' };
+    expect(await resultOf('result = require("events")', installed)).to.equal("installed");
+    expect(await resultOf('import fs from "fs"; result = fs').catch((error: unknown) => error)).to.be.instanceOf(
+      CommandError,
+    );
+  });
+
+  it("accepts 64 MB and no more", async () => {
+    const folder = folderWith({
+      "game.json": JSON.stringify({ ...readGameFile(TEMPLATE), board: "board.html" }),
+      "board.html": Buffer.alloc(64_000_000),
+    });
+    cpSync(join(TEMPLATE, "picture.png"), join(folder, "picture.png"));
+    expect((await packGame(folder)).manifest.board.size).to.equal(64_000_000);
+    writeFileSync(join(folder, "board.html"), " ", { flag: "a" });
+    expect(await packGame(folder).catch((error: unknown) => error)).to.be.instanceOf(CommandError);
+  });
+});
