@@ -57,8 +57,9 @@ function bypassing({ direct }: PublicSite): Server {
 function attacking({ site, honest }: Scene, attack: Orders["attack"], addresses: number): Disturbance {
   const files = join(site.config.web.appDirectory, "files");
   const [file = ""] = readdirSync(files).sort((a, b) => statSync(join(files, b)).size - statSync(join(files, a)).size);
-  const { origin, filesOrigin, tokenSecret } = site;
-  const orders: Orders = { attack, addresses, origin, filesOrigin, tokenSecret, file, chainId: honest.network.chainId };
+  const { origin, filesOrigin, tokenSecret, board } = site;
+  const { chainId } = honest.network;
+  const orders: Orders = { attack, addresses, origin, filesOrigin, tokenSecret, file, board, chainId };
   return async () => {
     const child = fork(join(__dirname, "attack/attacker.ts"));
     const send = async (message: object): Promise<unknown> => (child.send(message), (await once(child, "message"))[0]);

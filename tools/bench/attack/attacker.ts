@@ -8,6 +8,7 @@ import { CLIENT_SUBJECT, TOKENS_PATH } from "../../../protocol/api/tokens";
 import { KINDS, NOSTR_PATH } from "../../../protocol/nostr/nostr";
 import { seatSubject } from "../../../relayer/layer2/sequencer/api/seatLane";
 import { Tokens } from "../../../runtime/http/tokens";
+import type { LargeBoard } from "./largeBoard";
 
 // The process that runs one attack against a site on this machine. It ends when its parent disconnects.
 
@@ -25,8 +26,9 @@ export interface Orders {
   readonly origin: string;
   readonly filesOrigin: string;
   readonly chainId: number;
-  /** The CID of a large file. */
+  /** The CID of the largest file of the sample games. */
   readonly file: string;
+  readonly board: LargeBoard;
   /** Lets the attacker sign any number of tokens, as if it had solved their challenges on a GPU. */
   readonly tokenSecret: string;
 }
@@ -151,6 +153,16 @@ export const ATTACKS = {
     const download = attacker.request(`/files/${file}`, { host: new URL(filesOrigin).host });
     attacker.hold(download.repeat(500));
     gradually(1_000, () => attacker.hold(download));
+  },
+  /** 1,000 downloads of a 64 MB board that are never read: as a frame, as a file and by block. */
+  unreadBoards(attacker) {
+    const { board, filesOrigin } = attacker.orders;
+    const headers = { host: new URL(filesOrigin).host, "sec-fetch-dest": "iframe", "accept-encoding": "gzip" };
+    gradually(1_000, (n) => {
+      const block = board.blocks[n % board.blocks.length];
+      const paths = [`/boards/${board.cid}`, `/files/${board.cid}`, `/ipfs/${block}?gzip`];
+      attacker.hold(attacker.request(paths[n % paths.length] as string, headers));
+    });
   },
   /** 6,000 connections whose request headers never end. */
   halfSentRequests: (attacker) => gradually(6_000, () => attacker.hold("GET / HTTP/1.1\r\nx: ")),

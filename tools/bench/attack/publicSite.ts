@@ -10,11 +10,13 @@ import { createLocalTokens } from "../../../devnet/tokens";
 import { loadTokenSecret } from "../../../runtime/http/tokens";
 import { loadSiteConfig, urlOf } from "../../../services/supervisor/siteConfig";
 import type { SiteReport } from "../../../services/supervisor/supervise";
+import { publishLargeBoard } from "./largeBoard";
 
 export type PublicSite = Awaited<ReturnType<typeof startPublicSite>>;
 
 /**
- * Starts two chains, and a site with its default limits behind the shipped proxy, with TLS.
+ * Starts two chains, and a site with its default limits behind the shipped proxy, with TLS. The site hosts a game
+ * with a board of the maximum size.
  * @param stops Receives a function for each part that was started. Call them in reverse order.
  */
 export async function startPublicSite(folder: string, stops: (() => Promise<void>)[]) {
@@ -37,8 +39,9 @@ export async function startPublicSite(folder: string, stops: (() => Promise<void
   let proxy = await startProxy();
   stops.push(() => proxy.stop());
   await site.ready();
+  const board = await publishLargeBoard(site.url, join(folder, "game"));
   return {
-    ...{ ...origins, tokenSecret, config, ca: readFileSync(ca, "utf8"), direct: site },
+    ...{ ...origins, tokenSecret, config, board, ca: readFileSync(ca, "utf8"), direct: site },
     /** Returns the process IDs of the proxy and of the site's services. */
     async processes(): Promise<Readonly<Record<string, number | undefined>>> {
       const { services } = (await (await fetch(`${urlOf(config.monitor)}/ready`)).json()) as SiteReport;
