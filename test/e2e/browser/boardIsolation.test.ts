@@ -7,9 +7,11 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { launch, type Browser, type Page } from "puppeteer-core";
 import { until as untilTrue } from "../../../devnet/site/passTime";
+import { blocksOf } from "../../../protocol/files/blocks";
 import { ensureBuilt } from "../../../tools/build/targets.cjs";
 import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
 import { findChromium } from "./chromium";
+import { engineBoard } from "./engineBoard";
 import { startFirefox } from "./firefox";
 import { SLOW } from "./holder";
 
@@ -61,6 +63,13 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await page.evaluate(`${button}.click()`);
     };
     const withoutFrames = () => until('document.querySelector("iframe") === null');
+    const openPage = async (): Promise<void> => {
+      page = await browser.newPage();
+      page.setDefaultTimeout(SLOW.timeout);
+      await page.evaluateOnNewDocument(
+        'if (self === top) { window.reports = []; addEventListener("message", ({ data }) => reports.push(data)); }',
+      );
+    };
 
     before(async () => {
       server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
@@ -71,11 +80,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
       site = await startOriginsScene(await ensureBuilt("web"), BOARD);
       browser = await start();
-      page = await browser.newPage();
-      page.setDefaultTimeout(SLOW.timeout);
-      await page.evaluateOnNewDocument(
-        'if (self === top) { window.reports = []; addEventListener("message", ({ data }) => reports.push(data)); }',
-      );
+      await openPage();
     });
     after(async () => {
       await Promise.all([browser.close(), site.stop()]);
@@ -96,6 +101,51 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await call("leave", [`${site.filesOrigin}/boards/${site.cid}?again`]);
       await until('document.querySelector(".board iframe") === null');
       expect(leaks).to.deep.equal([]);
+    });
+
+    it("shows its progress if it is large, and uses its assets in the same sandbox [WEBAPP-11]", async () => {
+      const board = await engineBoard();
+      const large = await startOriginsScene(await ensureBuilt("web"), board);
+      // Firefox does not always report a tab's navigation to another site, so this site gets its own tab.
+      const previous = page;
+      await openPage();
+      try {
+        let respond = (_status: number): void => undefined;
+        large.withheld.set(blocksOf(board)[1]?.cid ?? "", new Promise((resolve) => (respond = resolve)));
+        await page.goto(`${large.origin}/play/7?bot`);
+        await until('document.querySelector(".board progress")?.value === 66');
+        respond(404);
+        large.withheld.clear();
+        await press("Resume download");
+        expect(await report("table")).to.deep.include({ names: ["You", "Bot"], canPlay: true });
+        await report("bot");
+        await until('document.querySelector(".board-loading") === null');
+        await call("useAssets");
+        expect(await report("useAssets")).to.deep.equal({ result: 42, seconds: 1, font: "loaded", bytes: 2_000_000 });
+        await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
+        expect(await report("attack")).to.deep.equal([]);
+        await call("leave", [`${large.filesOrigin}/boards/${large.cid}?loader&again`]);
+        await until('document.querySelector(".board iframe") === null');
+        expect(leaks).to.deep.equal([]);
+      } finally {
+        await Promise.all([page.close(), large.stop()]);
+        page = previous;
+      }
+    });
+
+    it("stays below the site's bar in full screen, which ends with the table [WEBAPP-11]", async () => {
+      await page.click('[aria-label="Full screen"]');
+      await until(`document.querySelector('[aria-label="Full screen"][aria-pressed=true]')`);
+      const isBarVisible = `{
+        const [bar, frame] = [".table-bar", ".board iframe"].map((each) => document.querySelector(each));
+        const { top, bottom } = bar.getBoundingClientRect();
+        document.fullscreenElement.contains(bar) && top >= 0 && bottom > top && bottom <= frame.getBoundingClientRect().top;
+      }`;
+      expect(await page.evaluate(isBarVisible)).to.equal(true);
+      await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
+      expect(await report("attack")).to.deep.equal([]);
+      await page.evaluate('document.querySelector(".table-bar a").click()');
+      await until("document.fullscreenElement === null");
     });
 
     it("gets status 403 when it is opened as a page [WEB-11]", async () => {

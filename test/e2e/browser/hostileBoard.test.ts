@@ -7,7 +7,9 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Frame, Page } from "playwright-core";
+import { until } from "../../../devnet/site/passTime";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import type { TableMessage } from "../../../protocol/game/tableProtocol";
 import { publish } from "../../../sdk/command/publish";
 import { withStudio } from "../../../sdk/command/studio";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -100,6 +102,15 @@ describe("A hostile board at a table with stakes", () => {
     await ask(first, { type: "play", move: "0x04" });
     await turn(second);
     expect(submitted.size).to.equal(1);
+  });
+
+  it("receives the players' names and the clock", async () => {
+    const frame = await frameOf(second);
+    await until("the second seat's clock", () => frame.evaluate<boolean>("window.table?.clock?.seats[0] === 1"));
+    const { names, clock } = await frame.evaluate<Required<TableMessage>>("table");
+    expect(names).to.deep.equal(await second.locator(".seats bdi").allInnerTexts());
+    expect(clock.seats).to.deep.equal([1]);
+    expect(clock.deadlineMs).to.be.closeTo(Date.now(), 2_000 * clock.moveSeconds);
   });
 
   it("stays the board of its running table when the manifest changes [WEBAPP-11]", async () => {

@@ -7,6 +7,7 @@ import { frameBoard, type Frame, type FramedBoard } from "../../../../../sdk/boa
 import type { Play, Position } from "../../../../../sdk/board/host";
 import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
+import { Lazy } from "../../../ui/Lazy";
 import { isMuted } from "./sound";
 import { useKeyboardNeeded } from "./keyboard";
 
@@ -19,12 +20,19 @@ document.head.append(
   }),
 );
 
+const downloadProgress = async () => (await import("./LargeBoard")).DownloadProgress;
+
+/** Repeats `isRoot`, because importing its module would lengthen the preload lists in the home page's script. */
+const isLarge = (cid: string): boolean => cid.startsWith("bafybei");
+
 interface BoardFrameProps {
   /** CID of the game's board, the user interface that is loaded into the iframe. */
   readonly board: string;
   readonly position: Position | undefined;
   /** The position before `position`. It is sent first, in case the board has not displayed it yet. */
   readonly earlier?: Position | undefined;
+  /** Each seat's name. */
+  readonly names?: readonly string[];
   readonly play?: Play;
   /** True for a hidden board that plays its seat automatically, as a bot. */
   readonly isBot?: boolean;
@@ -35,7 +43,7 @@ interface BoardFrameProps {
  * Renders a game's board in a sandboxed iframe. The frame is removed while the web app needs the keyboard. Afterwards,
  * the board is loaded again and receives the current position, which includes the seat's secret note.
  */
-export function BoardFrame({ board, position, earlier, play, isBot = false, onSummary }: BoardFrameProps) {
+export function BoardFrame({ board, position, earlier, names, play, isBot = false, onSummary }: BoardFrameProps) {
   const [box, framed, latest] = [
     useRef<HTMLDivElement>(null),
     useRef<FramedBoard | undefined>(undefined),
@@ -43,32 +51,41 @@ export function BoardFrame({ board, position, earlier, play, isBot = false, onSu
   ];
   const [hasEscaped, isLoaded, isPaused] = [useSignal(false), useSignal(false), useKeyboardNeeded()];
   latest.current = { play, onSummary };
-  const muted = isBot || isMuted.value;
+  const downloaded = useSignal<{ readonly cid: string; readonly html: Blob } | undefined>(undefined);
+  const html = downloaded.value?.cid === board ? downloaded.value.html : undefined;
+  const isDownloading = isLarge(board) && html === undefined;
+  const canLoad = isPaused === false && !isDownloading;
+  const extras = { isMuted: isBot || isMuted.value, ...(names && { names }) };
   useLayoutEffect(() => {
-    if (isPaused !== false || hasEscaped.value) return undefined;
+    if (!canLoad || hasEscaped.value) return undefined;
     framed.current?.close();
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
-      ...{ url: `/boards/${board}`, isBot, language: language() },
+      ...{ url: `/boards/${board}${html ? "?loader" : ""}`, html, isBot, language: language() },
       play: async (move) => (latest.current.play === undefined ? "BUSY" : latest.current.play(move)),
       onSummary: (summary) => latest.current.onSummary?.(summary),
+      onLoad: () => (isLoaded.value = true),
       onEscape: () => (hasEscaped.value = true),
     });
-    frame.addEventListener("load", () => (isLoaded.value = true));
     box.current?.append(frame);
     // Keep the connection open, so that a move that the board has already sent still arrives.
     return () => frame.remove();
-  }, [board, isPaused]);
+  }, [board, canLoad]);
   useLayoutEffect(() => () => framed.current?.close(), []);
   useLayoutEffect(() => {
-    if (earlier !== undefined) framed.current?.show({ ...earlier, isMuted: muted });
-  }, [board, isPaused, JSON.stringify(position)]);
+    if (earlier !== undefined) framed.current?.show({ ...earlier, ...extras });
+  }, [board, canLoad, JSON.stringify(position)]);
   useLayoutEffect(() => {
-    if (position !== undefined) framed.current?.show({ ...position, isMuted: muted });
-  }, [board, isPaused, muted, JSON.stringify(position)]);
+    if (position !== undefined) framed.current?.show({ ...position, ...extras });
+  }, [board, canLoad, JSON.stringify([position, extras])]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
-      {!isLoaded.value && !isPaused && !isBot && <p class="muted board-loading">{t("Loading…")}</p>}
+      {isDownloading && (
+        <div hidden={isBot}>
+          <Lazy load={downloadProgress} props={{ cid: board, downloaded }} />
+        </div>
+      )}
+      {!isLoaded.value && !isDownloading && !isPaused && !isBot && <p class="muted board-loading">{t("Loading…")}</p>}
       {isPaused && !isBot && <p class="muted">{t("The board is hidden so that it cannot read what you type.")}</p>}
       {hasEscaped.value && (
         <p class="problem" role="alert">

@@ -21,7 +21,7 @@ import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { Empty, Pending, Section, Title } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
 import { AddFunds, Equip } from "../lobby/SeatCard";
-import { joiningText } from "../lobby/Waiting";
+import { Preload, joiningText } from "../lobby/Waiting";
 import { RulesList } from "../RulesList";
 import { readInvitations } from "../../invitations/inbox";
 import { confirmInvitation, readiness, sendAction } from "../../invitations/invite";
@@ -134,6 +134,7 @@ function Status({ invitation, game, me }: InvitationProps & { readonly me: strin
   const mustConfirm = !isPlayer || (players !== undefined && !isReady);
   return (
     <>
+      {isPlayer && <Preload game={game} />}
       {mustConfirm && offered ? (
         <>
           {isPlayer && <p>{t("Everyone has accepted. The game starts when all players are on this page.")}</p>}

@@ -4,6 +4,7 @@ import { tablesOffered } from "../../../../../sdk/site/tableSettings";
 import { readyNetwork } from "../../../chain/networkState";
 import { clockText, stakeText } from "../../../chain/tableSettings";
 import { t } from "../../../ui/language";
+import { Lazy } from "../../../ui/Lazy";
 import { joinedGame } from "../tournament";
 import type { Seeking } from "../useSeeking";
 
@@ -22,6 +23,7 @@ export function Waiting({ game, seeking }: WaitingProps) {
         {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
         {ticket?.stake !== "0" && t("Keep this page open. You are not charged until all players have joined.")}
       </p>
+      <Preload game={game} />
       {hasBots(game) && <BotOffer game={game} seeking={seeking} />}
       <div class="actions">
         <button disabled={stage === "sitting"} onClick={cancel}>
@@ -31,6 +33,13 @@ export function Waiting({ game, seeking }: WaitingProps) {
     </>
   );
 }
+
+const preloadBoard = async () => (await import("../board/LargeBoard")).PreloadBoard;
+
+/** Downloads the game's board in the background if it is large. */
+export const Preload = ({ game }: Pick<WaitingProps, "game">) => (
+  <Lazy isQuiet load={preloadBoard} props={{ cid: game.manifest.board.cid }} />
+);
 
 /** Returns the status of a ticket that is not just waiting for other players. */
 export const joiningText = (stage: Seeking["stage"]): string | undefined =>

@@ -28,7 +28,7 @@ import { FinishedTable } from "./FinishedTable";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
 import { useTable } from "./useTable";
-import { turnOf } from "./format";
+import { secondsUntil, turnOf } from "./format";
 
 /** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
 const GREETING_MS = 1_200;
@@ -58,6 +58,8 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
   const [owners, { stake, deadline }] = [session.players.map(({ owner }) => owner), session];
   const uncounted = useCounting(game, first, seat);
+  const deadlineMs = useMemo(() => Date.now() + 1_000 * secondsUntil(deadline), [deadline]);
+  const clock = { seats: due, deadlineMs, moveSeconds: session.moveSeconds };
   hasRun.current ||= phase === "playing";
   useEffect(() => {
     if (playerAccount === undefined) return;
@@ -87,7 +89,9 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
     <Stage
       {...{ ...onlineTable(game, owners, session, extra), seat, board }}
       due={isPlaying ? due : []}
-      position={position && { ...position, canPlay: position.canPlay && isArmed }}
+      position={
+        position && { ...position, canPlay: position.canPlay && isArmed, ...(isPlaying && !result && { clock }) }
+      }
       play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
       cover={!isArmed && greeting}
       status={isArmed && view && (isPlaying ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}

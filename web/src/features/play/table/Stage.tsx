@@ -8,6 +8,7 @@ import { localize } from "../../../chain/games";
 import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { BoardFrame, ThirdPartyNotice } from "../board/BoardFrame";
+import { FullScreenButton } from "../board/FullScreenButton";
 import { Glyph } from "../board/Glyph";
 import { isMuted, mute } from "../board/sound";
 import { ReplayControls, positionsAt } from "../replay/ReplayControls";
@@ -82,6 +83,7 @@ export function Stage(props: StageProps) {
         <div inert={isCovered}>
           <BoardFrame
             key={loads.value}
+            names={players.map(({ name }) => name)}
             board={props.board ?? game.manifest.board.cid}
             {...(replayed.value ?? { position: position && { ...position, isFirstGame } })}
             {...{ onSummary, ...(play && { play }) }}
@@ -121,8 +123,10 @@ function Bar({ game, back, badge, clock, reload }: StageProps & { reload(): void
       <a href={back} aria-label={t("Back")}>
         <Icon name="back" />
       </a>
-      <h1>{name}</h1>
-      <span class="badge">{badge}</span>
+      <div class="table-title">
+        <h1>{name}</h1>
+        <span class="badge">{badge}</span>
+      </div>
       <button
         class="round"
         aria-label={t("Mute sound")}
@@ -131,6 +135,7 @@ function Bar({ game, back, badge, clock, reload }: StageProps & { reload(): void
       >
         <Glyph name={isMuted.value ? "muted" : "sound"} />
       </button>
+      <FullScreenButton />
       <button onClick={() => showMenu(game, clock, reload)}>{t("Rules")}</button>
     </div>
   );

@@ -1,0 +1,44 @@
+import { leavesOf } from "../../../../../protocol/files/cid";
+
+const PARALLEL_BLOCKS = 3;
+/** The pause before each retry of a block. Together they outlast the ten seconds over which the proxy counts requests. */
+const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
+/** The time limit for one block, which allows for about 10 kB per second. */
+const BLOCK_MS = 100_000;
+
+async function fetchBlock(cid: string, signal: AbortSignal): Promise<ArrayBuffer> {
+  for (let attempt = 0; ; attempt++) {
+    signal.throwIfAborted();
+    const limit = { signal: AbortSignal.timeout(BLOCK_MS) };
+    const response = await fetch(`/ipfs/${cid}?gzip`, limit).catch(() => undefined);
+    const bytes = await response?.arrayBuffer().catch(() => undefined);
+    if (response?.ok && bytes !== undefined) return bytes;
+    const pauseMs = [404, 410].includes(response?.status ?? 0) ? undefined : PAUSES_MS[attempt];
+    if (pauseMs === undefined) throw new Error(`cannot download block ${cid}`);
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  }
+}
+
+/**
+ * Downloads a board that consists of several blocks. Browsers cache each block, so a second attempt continues where the
+ * first one stopped.
+ * @param onProgress Called with the fraction of the blocks that have arrived.
+ * @param signal Stops the download after the blocks that are in transit.
+ */
+export async function downloadBoard(
+  cid: string,
+  onProgress: (fraction: number) => void,
+  signal: AbortSignal,
+): Promise<Blob> {
+  const leaves = leavesOf(new Uint8Array(await fetchBlock(cid, signal)));
+  const [queue, blocks] = [leaves.entries(), [] as ArrayBuffer[]];
+  let arrived = 0;
+  const work = async (): Promise<void> => {
+    for (const [at, leaf] of queue) {
+      blocks[at] = await fetchBlock(leaf, signal);
+      onProgress(++arrived / leaves.length);
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_BLOCKS }, work));
+  return new Blob(blocks);
+}
