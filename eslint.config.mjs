@@ -76,4 +76,6 @@ export default tseslint.config(
       ],
     },
   },
+  // The bundler provides an imported asset as a default export.
+  { files: ["sdk/template/board/assets.d.ts"], rules: { "no-restricted-syntax": "off" } },
 );
