@@ -90,8 +90,9 @@ async function show(): Promise<void> {
   const showAll = (positions: readonly Position[]): void => {
     const [first] = positions as [Position];
     void describe(rules, first).then((text) => (status.textContent = text));
+    const names = positions.map((_, seat) => `Seat ${seat + 1}`);
     boards.forEach((board, seat) =>
-      board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
+      board.show({ ...(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }), names }),
     );
   };
   // Each new single-player game gets another seed, as it would on another day.
