@@ -13,7 +13,7 @@ let frame = 0;
 
 connect((table) => {
   const [round = 0, points = 0] = table.state;
-  status.textContent = `${points} points`;
+  status.textContent = table.shares ? `${points} points` : `Round ${round + 1}: ${points} points`;
   button.disabled = !table.canPlay;
   const draw = (now: number) => {
     // The marker gets faster in each round.
