@@ -36,7 +36,7 @@ export function hexToBytes(text: string): Uint8Array {
  * stack space for each byte, and throw a `RangeError` for inputs of 5 MB or more.
  */
 export function isHexBytes(text: string): boolean {
-  return text.length % 2 === 0 && /^0x[0-9a-f]*$/i.test(text);
+  return text.length % 2 === 0 && /^0x[0-9a-fA-F]*$/.test(text);
 }
 
 /** Encodes bytes as lowercase hex with `0x`. */

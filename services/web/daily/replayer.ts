@@ -9,8 +9,8 @@ import { JobThread } from "../../../runtime/threads/jobThread";
 import type { RunError, RunSetup } from "../../../sdk/rules/run";
 import type { ReplayJobs } from "./replayThread";
 
-/** The number of runs that may wait to be replayed. */
-const WAITING = { perClient: 2, perAddress: 8, total: 200 } as const;
+/** The number of runs that may wait to be replayed. Filling the queue takes 250 addresses, and holds 33 MB of logs. */
+const WAITING = { perClient: 2, perAddress: 8, total: 2_000 } as const;
 
 const MESSAGES: Readonly<Record<RunError["code"], string>> = {
   ILLEGAL_MOVE: "The log has a move that the game's rules reject with this day's seed.",

@@ -145,8 +145,8 @@ export class RunStore {
     const excess = Number((await counted.executeTakeFirstOrThrow()).count) - this.maxRuns;
     if (excess <= 0) return;
     await sql`
-      with ranked as (select game, day, owner, row_number() over (partition by address order by day desc) as of_address
-        from daily_runs)
+      with ranked as (select game, day, owner,
+        row_number() over (partition by address order by day desc, score desc) as of_address from daily_runs)
       delete from daily_runs where (game, day, owner) in
         (select game, day, owner from ranked order by of_address desc, day limit ${BigInt(excess)})`.execute(db);
   }

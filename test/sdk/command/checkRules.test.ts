@@ -73,7 +73,7 @@ describe("cos-gamenet check", () => {
     };
     await start("Putt");
     await rejectionOf(start("Putt", [{ number: 1 }]));
-    expect(await rejectionOf(start("TicTacToe"))).to.contain("PlayersOutOfRange");
+    expect(await rejectionOf(start("TicTacToe"))).to.contain("IllegalSetup");
   });
 
   it("fails rules that accept a move after the end", async () => {

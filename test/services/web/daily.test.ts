@@ -89,7 +89,11 @@ describe("A daily challenge", () => {
           () => submit({}, { log: "0x00" }),
           () => submit({ seed: id("another site") }),
         ],
-        BAD_REQUEST: [() => submit({}, { score: 5_000 }), () => submit({ log: "0x0" })],
+        BAD_REQUEST: [
+          () => submit({}, { score: 5_000 }),
+          () => submit({ log: "0x0" }),
+          () => submit({}, { log: "0X00" }),
+        ],
         WRONG_DAY: [() => submit({ day: day + 1 }), () => submit({ day: day - 1 })],
         ILLEGAL_MOVE: ["0x027f7f00", "0x0000", "0x0200"].map((log) => () => submit({ log })),
         RUN_UNFINISHED: [() => submit({ log: "0x" })],
@@ -120,6 +124,13 @@ describe("The replay of runs [DAILY-3]", () => {
     const code = `0x${burn}${branch}60205f52600160205260605ff35b6040602052600160405260805ff3`;
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(10)}`))).to.equal("RUN_UNFINISHED");
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(100)}`))).to.equal("RUN_TOO_LONG");
+  });
+
+  it("admits a run while 30 other addresses have filled their queues", async () => {
+    const flood = Array.from({ length: 240 }, (_, at) =>
+      replayer.scoreOf({ id: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
+    );
+    await Promise.all([...flood, replay("127.0.0.3")]);
   });
 
   it("lets another address go ahead of a flood, and bounds the flood's queue", async () => {

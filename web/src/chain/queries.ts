@@ -21,7 +21,7 @@ const GAP_MS = { own: 500, indexer: 4_000 } as const;
  */
 const ATTENTION_MS = { indexer: 20_000, polls: 120_000 } as const;
 /** Error codes for which a retry will not help. */
-const LASTING = ["UNKNOWN", "BAD_REQUEST", "NOT_FOUND", "SAMPLES_ONLY"];
+const LASTING = ["UNKNOWN", "BAD_REQUEST", "NOT_FOUND", "SAMPLES_ONLY", "DAY_NOT_OVER"];
 
 /**
  * The state of a query: the last value fetched, the time of that fetch in Unix seconds, and the error code if a later

@@ -87,7 +87,7 @@ export function RunResult(props: ResultProps) {
             {t("Save my score")}
           </button>
         )}
-        <button class={own && "primary"} onClick={again}>
+        <button class={own && "primary"} disabled={isBusy} onClick={again}>
           {t("Play again")}
         </button>
         <div>
