@@ -51,6 +51,8 @@ const SOLVE_IN_WORKER = {
 
 /** The code behind the main tabs and the sign-in sheet, which most visitors open. */
 const PRELOADED = /src.(account|app|features.(home|play|market|earn|wallet|inbox|world.WorldPage))\b/;
+/** The pages in those folders that most visitors never open. */
+const RARELY_OPENED = /\b(Account|Components|Grant|Player)Page\.tsx$/;
 
 /**
  * Chooses the lazy chunks whose imports are downloaded in parallel with them. The first page's script has to list those
@@ -62,7 +64,12 @@ function selectivePreloading() {
     name: "selective-preloading",
     generateBundle(_options, files) {
       for (const file of Object.values(files))
-        if (file.type === "chunk" && file.moduleIds.some((id) => PRELOADED.test(id))) preloaded.add(file.fileName);
+        if (
+          file.type === "chunk" &&
+          !RARELY_OPENED.test(file.facadeModuleId ?? "") &&
+          file.moduleIds.some((id) => PRELOADED.test(id))
+        )
+          preloaded.add(file.fileName);
     },
   };
   return { plugin, resolveDependencies: (file: string, imports: string[]) => (preloaded.has(file) ? imports : []) };
