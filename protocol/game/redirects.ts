@@ -19,7 +19,9 @@ export const hasPrivateScheme = (uri: string): boolean => PRIVATE_USE.test(uri);
 /** Returns true if a game's manifest may list this redirect URI. */
 export function isRedirectUri(uri: string): boolean {
   try {
-    return Boolean(new URL(uri)) && [SECURE_URL, LOOPBACK, PRIVATE_USE].some((pattern) => pattern.test(uri));
+    // The constructor rejects what the patterns do not check, such as a port that is out of range.
+    void new URL(uri);
+    return [SECURE_URL, LOOPBACK, PRIVATE_USE].some((pattern) => pattern.test(uri));
   } catch {
     return false;
   }

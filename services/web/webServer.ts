@@ -116,14 +116,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const headers = appHeaders(config.filesOrigin);
   app.addHook("onRequest", async (_request, reply) => void reply.headers(headers));
   restrictFilesOrigin(app, config);
-  app.addHook("onRequest", async ({ method, url }, reply) => {
-    if (!OPEN_PATHS.test(url)) return;
-    reply.headers({
-      "access-control-allow-origin": "*",
-      "access-control-allow-headers": "authorization, content-type",
-    });
-    if (method === "OPTIONS") return reply.status(204).send();
-  });
+  allowOtherOrigins(app);
 
   // Files are looked up per request, because a new build may replace the web app at any time.
   await app.register(fastifyStatic, {
@@ -160,6 +153,18 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addAirdropRoute(app, config.airdrops);
   await addUpstreams(app, config, clock, log);
   return app;
+}
+
+/** Lets pages of any origin call the routes in `OPEN_PATHS`. */
+function allowOtherOrigins(app: FastifyInstance): void {
+  app.addHook("onRequest", async ({ method, url }, reply) => {
+    if (!OPEN_PATHS.test(url)) return;
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "access-control-allow-headers": "authorization, content-type",
+    });
+    if (method === "OPTIONS") return reply.status(204).send();
+  });
 }
 
 /** Adds the routes that are forwarded to the other services. */
