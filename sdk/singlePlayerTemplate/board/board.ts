@@ -2,6 +2,7 @@
 import { connect } from "cos-gamenet/board";
 import "./board.css";
 
+const ROUNDS = 5;
 const TRACK = 100;
 const add = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag) =>
   document.body.appendChild(document.createElement(tag));
@@ -13,7 +14,7 @@ let frame = 0;
 
 connect((table) => {
   const [round = 0, points = 0] = table.state;
-  status.textContent = table.shares ? `${points} points` : `Round ${round + 1}: ${points} points`;
+  status.textContent = round === ROUNDS ? `${points} points` : `Round ${round + 1}: ${points} points`;
   button.disabled = !table.canPlay;
   const draw = (now: number) => {
     // The marker gets faster in each round.

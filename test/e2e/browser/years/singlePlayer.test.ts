@@ -86,6 +86,9 @@ describe("A single-player game", () => {
     await link(page, "Previous day").click();
     await link(page, "Watch").click();
     await see(page, `Verified in your browser. Score: ${score}`);
+    await boardOf(page)
+      .getByText(new RegExp(`\\b${score} points`))
+      .waitFor();
     await picture(page, "verified-run");
   });
 
