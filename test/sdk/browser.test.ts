@@ -16,8 +16,8 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
 /** Import path of those modules in the package. */
 const NODE_ENTRY = "exports/node.ts";
 
-/** Folders that no page imports: the source of the WebAssembly, the command, and the project that it writes. */
-const OTHERS = /^(rules\/engine\/assembly|command|template)\//;
+/** Folders that no page imports: the source of the WebAssembly, the command, and the projects that it writes. */
+const OTHERS = /^(rules\/engine\/assembly|command|template|singlePlayerTemplate)\//;
 
 function sources(): string[] {
   const files = readdirSync(SDK, { recursive: true, encoding: "utf8" }).map((file) => file.replaceAll(sep, "/"));
