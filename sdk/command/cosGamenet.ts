@@ -104,7 +104,7 @@ program
 program
   .command("dev")
   .description("preview the game locally with all seats side by side, reloading when a file changes")
-  .option("--port <number>", "port of the preview server, or 0 for any free port", whole, 7_490)
+  .option("--port <number>", "port of the preview server, or 0 for any free port", whole, 7_460)
   .action(async ({ port }: { readonly port: number }) => say(`Open ${await dev(HERE, INSTALLED, port, say)}`));
 program
   .command("check <artifact>")
