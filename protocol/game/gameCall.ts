@@ -8,6 +8,8 @@ import { isHexBytes } from "../hex";
 /** The range of gas limits that a game can register for each call to its rules. */
 export const MIN_CALL_GAS = 10_000;
 export const MAX_CALL_GAS = 1_000_000;
+/** The highest rake that a game can register, in basis points. */
+export const MAX_RAKE_BPS = 1_000;
 /** The maximum size of a game state, in bytes. A state must also have at least one byte. */
 export const MAX_STATE_BYTES = 1_024;
 /**

@@ -5,6 +5,7 @@ import { build, type Plugin } from "esbuild";
 import * as z from "zod";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { type FileId } from "../../protocol/files/cid";
+import { MAX_RAKE_BPS } from "../../protocol/game/gameCall";
 import { MAX_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
 import { CommandError } from "./commandError";
 
@@ -38,7 +39,7 @@ const sourceSchema = z.looseObject({
   /** Path of the compiled rules. */
   contract: z.string(),
   /** The share of each pot that goes to the game as revenue, in basis points. It cannot be changed after `publish`. */
-  rakeBps: z.int().min(0).default(0),
+  rakeBps: z.int().min(0).max(MAX_RAKE_BPS).default(0),
   picture: z.string(),
   /**
    * The path of the game's user interface. It is either a complete HTML file, or a script that is bundled with its

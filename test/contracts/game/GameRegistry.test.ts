@@ -2,6 +2,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress } from "ethers";
+import { MAX_RAKE_BPS } from "../../../protocol/game/gameCall";
 import {
   GUARDIAN_ROLE,
   RAKE_BPS,
@@ -37,7 +38,7 @@ describe("GameRegistry", () => {
         .to.be.revertedWithCustomError(registry, "RakeTooHigh")
         .withArgs(1_001, 1_000);
       await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "", 0);
-      expect(await registry.MAX_RAKE_BPS()).to.equal(1_000);
+      expect(await registry.MAX_RAKE_BPS()).to.equal(MAX_RAKE_BPS);
     });
 
     it("reverts for code that is not pure, and for none [GAME-2]", async () => {

@@ -25,6 +25,15 @@ async function resultOf(script: string, files = {}): Promise<string> {
   return context.result;
 }
 
+describe("Reading game.json", () => {
+  it("rejects a rake that the registry would reject", () => {
+    const read = (rakeBps: number) =>
+      readGameFile(folderWith({ "game.json": JSON.stringify({ ...readGameFile(TEMPLATE), rakeBps }) }));
+    expect(read(1_000).rakeBps).to.equal(1_000);
+    expect(() => read(1_001)).to.throw(CommandError);
+  });
+});
+
 describe("Packing a board", () => {
   it("embeds every type of file that the template declares", async () => {
     const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+/g);
