@@ -51,14 +51,18 @@ export function addDailyRoutes(
   const engine = openEngine<RunTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
   const [store, replayer] = [new RunStore(engine), new Replayer()];
   const [reads, writes] = [new ClientRateLimit(READS, clock), new ClientRateLimit(WRITES, clock)];
-  /** Counts a request against its client's limit, and returns the client and the current day. */
-  const admit = async (request: FastifyRequest, limit: ClientRateLimit) => {
-    const [client, network] = [clientOf(request), config.network()];
-    if (!limit.allows(client)) throw rateLimited();
+  const readToday = async (client: Client): Promise<number> => {
+    const network = config.network();
     // A developer can move a local chain's clock to end a day. On a public network, no RPC provider gets that power.
     const isLocal = network.state === "ready" && isLocalChain(BigInt(network.chainId));
     const chainMs = isLocal ? 1_000 * Number(await readChainTime(app, client, clock)) : 0;
-    return { client, today: Math.floor(Math.max(chainMs, clock.now()) / DAY_MS) };
+    return Math.floor(Math.max(chainMs, clock.now()) / DAY_MS);
+  };
+  /** Counts a request against its client's limit, and returns the client and the current day. */
+  const admit = async (request: FastifyRequest, limit: ClientRateLimit) => {
+    const client = clientOf(request);
+    if (!limit.allows(client)) throw rateLimited();
+    return { client, today: await readToday(client) };
   };
 
   app.get(`${DAILY_PATH}/:game`, async (request, reply): Promise<Leaderboard> => {
@@ -77,14 +81,17 @@ export function addDailyRoutes(
     return run;
   });
   app.post(`${DAILY_PATH}/:game`, { bodyLimit: MAX_BODY_BYTES }, async (request): Promise<Leaderboard> => {
+    const arrivedAtMs = clock.now();
     const [{ client, today }, run] = [await admit(request, writes), parseRequest(submission, request.body)];
     if (run.log.length > 2 + 2 * RUN_LIMITS.logBytes) throw invalidRun("RUN_TOO_LONG");
-    if (run.day !== today)
-      throw new HttpError(409, "WRONG_DAY", `Only runs for today, day ${today}, are accepted. Play with today's seed.`);
+    requireToday(run, today);
     const [game, seed] = [await gameOf(request, client), await store.drawSeed(today)];
     const signer = await requireSigner(config, client, { ...run, gameId: game.id, seed }, clock.now() / 1_000);
-    const score = await replayer.scoreOf(client, { code: game.code, callGas: game.callGas, seed }, run.log);
-    await store.add(game, { ...run, signer, score }, subscriberOf(client.address), clock.now());
+    const submitter = { id: client.id, address: client.address, owner: run.owner };
+    const score = await replayer.scoreOf(submitter, { code: game.code, callGas: game.callGas, seed }, run.log);
+    // The day may have ended while the run was in the queue, and then its leaderboard is already published.
+    requireToday(run, await readToday(client));
+    await store.add(game, { ...run, signer, score }, subscriberOf(client.address), arrivedAtMs);
     return { day: today, today, seed, ...(await store.scores(game, today, run.owner)) };
   });
 
@@ -96,6 +103,11 @@ export function addDailyRoutes(
     await replayer.close();
     await engine.close();
   });
+}
+
+function requireToday({ day }: RunSubmission, today: number): void {
+  if (day !== today)
+    throw new HttpError(409, "WRONG_DAY", `Only runs for today, day ${today}, are accepted. Play with today's seed.`);
 }
 
 async function gameOf(request: FastifyRequest, client: Client): Promise<GameWithRules> {

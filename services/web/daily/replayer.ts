@@ -1,16 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { RUN_LIMITS } from "../../../protocol/game/runs";
-import { FairQueue } from "../../../runtime/async/fairQueue";
-import type { Client } from "../../../runtime/http/client";
-import { subscriberOf } from "../../../runtime/http/clientIp";
-import { ClientCounter } from "../../../runtime/http/clientLimits";
-import { HttpError, rateLimited } from "../../../runtime/http/httpError";
+import { HttpError } from "../../../runtime/http/httpError";
 import { JobThread } from "../../../runtime/threads/jobThread";
 import type { RunError, RunSetup } from "../../../sdk/rules/run";
+import { ReplayQueue, type Submitter } from "./replayQueue";
 import type { ReplayJobs } from "./replayThread";
-
-/** The number of runs that may wait to be replayed. Filling the queue takes 250 addresses, and holds 33 MB of logs. */
-const WAITING = { perClient: 2, perAddress: 8, total: 2_000 } as const;
 
 const MESSAGES: Readonly<Record<RunError["code"], string>> = {
   ILLEGAL_MOVE: "The log has a move that the game's rules reject with this day's seed.",
@@ -27,21 +21,15 @@ export const invalidRun = (code: RunError["code"]): HttpError => new HttpError(4
  */
 export class Replayer {
   private readonly thread = new JobThread<ReplayJobs>(require.resolve("./replayThread"));
-  private readonly queue = new FairQueue();
-  private readonly waiting = new ClientCounter(WAITING);
+  private readonly queue = new ReplayQueue();
   private rested: Promise<void> | undefined;
 
   /**
    * Returns the score of an input log.
    * @throws `HttpError` with the code of a `RunError`, or with RATE_LIMITED or BUSY if too many runs are waiting.
    */
-  async scoreOf(client: Pick<Client, "id" | "address">, setup: RunSetup, log: string): Promise<number> {
-    if (this.waiting.total >= WAITING.total)
-      throw new HttpError(503, "BUSY", "Too many runs are waiting to be checked. Submit this one again in a minute.");
-    const address = subscriberOf(client.address);
-    const release = this.waiting.acquire({ id: client.id, address });
-    if (release === undefined) throw rateLimited();
-    const result = await this.queue.run(address, () => this.replay(setup, log)).finally(release);
+  async scoreOf(submitter: Submitter, setup: RunSetup, log: string): Promise<number> {
+    const result = await this.queue.run(submitter, () => this.replay(setup, log));
     if (typeof result === "string") throw invalidRun(result);
     return result;
   }

@@ -15,10 +15,11 @@ interface RunRow {
   day: bigint;
   owner: string;
   score: bigint;
-  /** The ID of the game's first version. A streak continues across versions. */
+  /** The ID of the game's first version, or of this version if the indexer was unavailable. */
   first_game: bigint;
+  /** The streak that was known when the run was stored. It carries a streak beyond the days that are retained. */
   streak: bigint;
-  /** When the run was submitted, in Unix milliseconds. */
+  /** When the submission arrived, in Unix milliseconds. */
   submitted_at: bigint;
   /** The IP address, or IPv6 prefix, whose share of the database the run counts against. */
   address: string;
@@ -87,9 +88,9 @@ export class RunStore {
   }
 
   /** Stores a run that has been replayed, unless the player already has a score of that day that is at least as high. */
-  async add(game: Game, run: Omit<PublishedRun, "seed">, address: string, nowMs: number): Promise<void> {
+  async add(game: Game, run: Omit<PublishedRun, "seed">, address: string, arrivedAtMs: number): Promise<void> {
     const { day, owner, signer, signature, log } = run;
-    const best = { score: BigInt(run.score), submitted_at: BigInt(nowMs), address, signer, signature, log };
+    const best = { score: BigInt(run.score), submitted_at: BigInt(arrivedAtMs), address, signer, signature, log };
     const streak = BigInt(1 + (await this.streakOn(game, owner, day - 1)));
     await (
       await this.db()
@@ -151,10 +152,29 @@ export class RunStore {
         (select game, day, owner from ranked order by of_address desc, day limit ${BigInt(excess)})`.execute(db);
   }
 
+  /**
+   * Returns the length of the streak that ends on a day. A game's other versions may be unknown while the indexer is
+   * unavailable, so a stored streak can be too short. Counting from every run of the consecutive days corrects that.
+   */
   private async streakOn(game: Game, owner: string, day: number): Promise<number> {
-    const key = { owner, first_game: BigInt(firstIdOf(game)), day: BigInt(day) };
-    const streaks = (await this.db()).selectFrom("daily_runs").select("streak");
-    return Number((await streaks.where((where) => where.and(key)).executeTakeFirst())?.streak ?? 0);
+    const versions = (game.versions ?? [game.id]).map(BigInt);
+    const runs = await (
+      await this.db()
+    )
+      .selectFrom("daily_runs")
+      .select(["day", "streak"])
+      .where("owner", "=", owner)
+      .where((where) => where("first_game", "in", versions).or("game", "=", BigInt(game.id)))
+      .where("day", "<=", BigInt(day))
+      .orderBy("day", "desc")
+      .execute();
+    let streak = 0;
+    for (const run of runs) {
+      const daysAgo = day - Number(run.day);
+      if (daysAgo > streak) break;
+      streak = Math.max(streak, daysAgo + Number(run.streak));
+    }
+    return streak;
   }
 
   /** Migrates the database on first use, so that the web server also starts while the database is down. */

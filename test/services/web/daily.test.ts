@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { mock } from "node:test";
 import { expect } from "chai";
 import { id } from "ethers";
 import { DAY_MS, runMessage, type Leaderboard, type PublishedRun } from "../../../protocol/api/daily";
@@ -12,6 +13,7 @@ import { createRulesEvm } from "../../../sdk/rules/evmRules";
 import { Run } from "../../../sdk/rules/run";
 import { ask } from "../../../sdk/site/server";
 import { Replayer } from "../../../services/web/daily/replayer";
+import { ReplayQueue } from "../../../services/web/daily/replayQueue";
 import { RETAINED_DAYS, RunStore, type RunTables } from "../../../services/web/daily/runStore";
 import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
@@ -109,10 +111,76 @@ describe("A daily challenge", () => {
   );
 });
 
+describe("A run that waits for its replay", () => {
+  /** Makes something happen before the next replay starts. */
+  function whileQueued(event: () => unknown): void {
+    mock.method(
+      Replayer.prototype,
+      "scoreOf",
+      async function (this: Replayer, ...given: Parameters<Replayer["scoreOf"]>) {
+        mock.reset();
+        await event();
+        return this.scoreOf(...given);
+      },
+    );
+  }
+
+  afterEach(() => mock.reset());
+
+  it(
+    "is not stored once its day is published [DAILY-2]",
+    withSite(async ({ time, day, read, submit }) => {
+      whileQueued(() => time.ms++);
+      expect(await codeOf(submit())).to.equal("WRONG_DAY");
+      expect(await read(`?day=${day}`)).to.include({ players: 0 });
+    }),
+  );
+
+  it(
+    "is listed before an equal score that arrived later",
+    withSite(async ({ time, ada, eve, submit }) => {
+      time.ms -= 2;
+      whileQueued(async () => {
+        time.ms++;
+        await submit({ owner: eve.address }, { account: eve.account.index }, { signer: eve });
+        time.ms++;
+      });
+      expect((await submit()).top.map(({ owner }) => owner)).to.deep.equal([ada.address, eve.address]);
+    }),
+  );
+});
+
+describe("The queue of replays [DAILY-3]", () => {
+  /** Queues one job from each host at once, and returns the turn or the error code of each job. */
+  function outcomes(queue: ReplayQueue, hosts: readonly number[], owner?: string) {
+    let turn = 0;
+    const submitters = hosts.map((host, at) => ({ id: `${at}`, owner: owner ?? `${at}`, address: `127.0.0.${host}` }));
+    return Promise.all(submitters.map((each) => queue.run(each, async () => ++turn).catch(({ code }) => code)));
+  }
+
+  it("limits an account across IP addresses until its jobs have finished", async () => {
+    const queue = new ReplayQueue();
+    for (let round = 0; round < 2; round++)
+      expect(await outcomes(queue, [1, 2, 3], "ada")).to.deep.equal([1, 2, "RATE_LIMITED"]);
+  });
+
+  it("limits an IP address across accounts", async () => {
+    expect((await outcomes(new ReplayQueue(), Array<number>(9).fill(1))).slice(7)).to.deep.equal([8, "RATE_LIMITED"]);
+  });
+
+  it("drops the newest job of the heaviest IP address when it is full", async () => {
+    expect(await outcomes(new ReplayQueue(5), [1, 1, 2, 2, 2, 3])).to.deep.equal([1, 4, 2, 5, "BUSY", 3]);
+  });
+
+  it("rejects a job when it is full and no IP address is heavier", async () => {
+    expect(await outcomes(new ReplayQueue(2), [1, 2, 3, 1])).to.deep.equal([1, 2, "BUSY", "BUSY"]);
+  });
+});
+
 describe("The replay of runs [DAILY-3]", () => {
   let replayer: Replayer;
   const replay = (address: string, setup = PUTT, log = SHORT_RUN) =>
-    replayer.scoreOf({ id: address, address }, setup, log);
+    replayer.scoreOf({ id: address, owner: address, address }, setup, log);
 
   before(() => void (replayer = new Replayer()));
   after(() => replayer.close());
@@ -128,7 +196,7 @@ describe("The replay of runs [DAILY-3]", () => {
 
   it("admits a run while 30 other addresses have filled their queues", async () => {
     const flood = Array.from({ length: 240 }, (_, at) =>
-      replayer.scoreOf({ id: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
+      replayer.scoreOf({ id: `${at}`, owner: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
     );
     await Promise.all([...flood, replay("127.0.0.3")]);
   });
@@ -204,6 +272,27 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       for (const day of [3, 3, 6]) await add("a", day, count);
       const streaks = await Promise.all([3, 4, 5, 6].map(async (day) => (await scores(day, "a")).streak));
       expect(streaks).to.deep.equal([3, 3, 0, 1]);
+    });
+
+    for (const [version, shown] of [
+      [1, 1],
+      [2, 3],
+    ] as const)
+      it(`keep a streak from version ${version} if version 2 is played while the indexer is unavailable`, async () => {
+        for (const day of [1, 2]) await add("a", day, 1, "home", version);
+        await store.add({ id: 2 }, { owner: "a", day: 3, score: 1, log: "", signer: "", signature: "" }, "home", 0);
+        expect(await store.scores({ id: 2 }, 3, "a")).to.include({ streak: shown });
+        expect(await store.scores({ id: 2, versions: [1, 2] }, 3, "a")).to.include({ streak: 3 });
+        await add("a", 4, 1, "home", 2);
+        await store.sweep(4 + RETAINED_DAYS);
+        expect(await scores(4, "a")).to.include({ streak: 4 });
+      });
+
+    it("are swept from an address by age, and then from the lowest score", async () => {
+      await add("a", 1, 99);
+      for (const [owner, score] of Object.entries({ v: 1, w: 9, x: 7, y: 8, z: 2 })) await add(owner, 2, score);
+      await store.sweep(2);
+      expect((await scores(2)).top.map(({ score }) => score)).to.deep.equal([9, 8, 7]);
     });
 
     it("expire, and give way at the address that has the most", async () => {
