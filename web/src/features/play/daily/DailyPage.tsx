@@ -12,6 +12,7 @@ import { timeText } from "../../../ui/text";
 import { RulesList } from "../RulesList";
 import { useLeaderboard } from "../useLeaderboard";
 import { PlayRun } from "./PlayRun";
+import { UnsavedScore } from "./saveRun";
 import { dateOf, scoreText } from "./texts";
 import { WatchRun } from "./WatchRun";
 
@@ -50,6 +51,7 @@ function Overview({ game, day }: GameProps & { readonly day: string | undefined 
           <a class="button primary" href={`/play/${game.path}?run`}>
             {t("Play today’s challenge")}
           </a>
+          <UnsavedScore key={game.id} gameId={game.id} board={board} />
           {board !== undefined && board.streak > 0 && board.day === board.today && (
             <strong>{t("{count}-day streak", { count: board.streak })}</strong>
           )}

@@ -13,6 +13,7 @@ import { Failure } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
 import { Stage } from "../table/Stage";
 import { RunResult } from "./RunResult";
+import { retryUnsavedRun, useSaving } from "./saveRun";
 import { dateOf } from "./texts";
 
 /** Today's challenge of a single-player game. It runs in the browser, and needs an account only to save the score. */
@@ -48,10 +49,10 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
   useEffect(() => {
     // The seed is read for each attempt, because the day may have changed since the page was opened.
     Promise.all([ask<Leaderboard>(server, `${DAILY_PATH}/${newest.id}`), createRulesEvm()])
-      .then(
-        ([{ day, seed = "" }, evm]) =>
-          (started.value = { game: newest, day, seed, run: new Run(evm, { ...newest, seed }) }),
-      )
+      .then(([{ day, seed = "" }, evm]) => {
+        started.value = { game: newest, day, seed, run: new Run(evm, { ...newest, seed }) };
+        retryUnsavedRun(newest.id, seed);
+      })
       .catch(fail);
   }, []);
   const play: Play = async ({ move, nonce }) => {
@@ -67,6 +68,10 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
   };
   // An attempt stays on its own version of the game.
   const { game = newest, run, day = 0, seed = "" } = started.value ?? {};
+  // Saving starts here, because the result card appears only after the board's last animation.
+  const saving = useSaving(
+    run?.score === undefined ? undefined : { gameId: game.id, day, seed, score: run.score, log: encodeLog(run.moves) },
+  );
   return (
     <Stage
       {...{ game, play, seat: 0, players: [{ name: t("You") }], record: undefined }}
@@ -75,11 +80,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
       position={run && positionOf(run)}
       status={t("Daily challenge")}
       actions={<button onClick={again}>{t("Restart")}</button>}
-      result={
-        run?.score !== undefined && (
-          <RunResult {...{ game, day, seed, again }} score={run.score} log={encodeLog(run.moves)} />
-        )
-      }
+      result={run?.score !== undefined && <RunResult {...{ game, day, saving, again }} score={run.score} />}
     >
       <Failure problem={problem.value} />
     </Stage>
