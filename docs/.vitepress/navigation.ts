@@ -70,7 +70,10 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     group("Optional applications", pagesIn("specification/apps")),
   ]),
   group("Security", [
-    ...pagesIn("security", "audit-guide scope threat-model known-issues admin-powers rollup-risks invariants"),
+    ...pagesIn(
+      "security",
+      "audit-guide scope threat-model known-issues before-mainnet admin-powers rollup-risks invariants",
+    ),
     page("project/security"),
   ]),
   { text: "Reference", link: "/reference/" },
