@@ -1,5 +1,6 @@
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, recoverSigner, type Target } from "../../../protocol/crosschain/header";
+import { headerDigest, type Target } from "../../../protocol/crosschain/header";
+import { isSignatureOf } from "../../../runtime/signers/isSignatureOf";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import { within } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
@@ -207,7 +208,7 @@ export class Attestor {
 /** True if `signer` signed the header in `attestation`. */
 export function signedBy(attestation: Attestation, target: Target, signer: string): boolean {
   try {
-    return recoverSigner(headerDigest(attestation.header, target), attestation.signature) === signer;
+    return isSignatureOf(signer, headerDigest(attestation.header, target), attestation.signature);
   } catch {
     return false;
   }

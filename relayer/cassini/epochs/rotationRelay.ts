@@ -1,5 +1,6 @@
 import { getAddress } from "ethers";
-import { recoverSigner, rotationDigest, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import { rotationDigest, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import { isSignatureOf } from "../../../runtime/signers/isSignatureOf";
 import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quorum";
 import { ContractRevert } from "../../../runtime/errors";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
@@ -136,7 +137,7 @@ export class RotationRelay {
         getAddress(target.gateway) === getAddress(this.target.gateway) &&
         digests.has(digest) &&
         members.has(getAddress(signer)) &&
-        recoverSigner(digest, signature) === getAddress(signer)
+        isSignatureOf(signer, digest, signature)
       );
     } catch {
       return false;

@@ -1,6 +1,6 @@
 import { getAddress } from "ethers";
 import { certificateDigest, type RollupTarget } from "../../../protocol/layer2/batches/certificate";
-import { recoverSigner } from "../../../protocol/crosschain/header";
+import { isSignatureOf } from "../../../runtime/signers/isSignatureOf";
 import type { SignedCertificate } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import type { Certifier } from "./certifier";
@@ -77,9 +77,7 @@ export class CertificateCollector {
 
 function isSignedBy(certificate: SignedCertificate, rollup: RollupTarget): boolean {
   try {
-    return (
-      recoverSigner(certificateDigest(certificate, rollup), certificate.signature) === getAddress(certificate.signer)
-    );
+    return isSignatureOf(certificate.signer, certificateDigest(certificate, rollup), certificate.signature);
   } catch {
     return false;
   }
