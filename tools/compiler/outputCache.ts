@@ -2,6 +2,8 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { getCacheDir } from "hardhat/internal/util/global-dir";
+import { SOLC_VERSION } from "./settings";
 
 /** The number of outputs to keep. A full build has about six, which take a few megabytes together. */
 const MAX_ENTRIES = 48;
@@ -45,4 +47,26 @@ export class OutputCache {
   private fileOf(input: string): string {
     return join(this.folder, createHash("sha256").update(`${this.compilerVersion}\0${input}`).digest("hex"));
   }
+}
+
+/**
+ * Returns solc's standard JSON output for an input, from the user's cache if it is there.
+ *
+ * @param compile Runs the compiler.
+ * @param isForced Set to true to run the compiler even if its output is cached.
+ */
+export async function compileCached(
+  input: string,
+  compile: (input: string) => string | Promise<string>,
+  isForced = false,
+): Promise<string> {
+  // Hardhat keeps the compilers that it downloads in the same folder, and `hardhat clean --global` empties it.
+  const cache = new OutputCache(join(await getCacheDir(), "cos-gamenet-solc"), SOLC_VERSION);
+  const cached = isForced ? undefined : cache.read(input);
+  if (cached !== undefined) return cached;
+  const output = await compile(input);
+  const { errors } = JSON.parse(output) as { readonly errors?: readonly { readonly severity: string }[] };
+  // An error can have a cause outside the input, such as a lack of memory.
+  if (!errors?.some(({ severity }) => severity === "error")) cache.write(input, output);
+  return output;
 }
