@@ -112,7 +112,8 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
+  // The other services use the 13 ports after this one by default.
+  web: webSettings.extend({ ...listening, port: port.max(65_522).default(7_480) }).prefault({}),
   proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
