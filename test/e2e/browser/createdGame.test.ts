@@ -43,7 +43,7 @@ describe("A game that is made with the packed SDK", () => {
 
   before(async () => {
     [browser, site] = [await startBrowser(), (await playground()).webApp.url];
-    folder = createGame(openStudio(), "last-stone");
+    folder = await createGame(await openStudio(), "last-stone");
     people = [await newPerson(browser, site, "phone"), await newPerson(browser, site)];
   });
 

@@ -58,8 +58,8 @@ describe("The SDK's package", () => {
   let studio: Studio;
   let folder: string;
 
-  before(() => {
-    studio = openStudio();
+  before(async () => {
+    studio = await openStudio();
     ({ folder } = studio);
   });
 
@@ -93,20 +93,20 @@ describe("The SDK's package", () => {
     const { deployedBytecode = "" } = await (await lastPacked())("TicTacToe");
     writeFileSync(join(folder, "rules.txt"), deployedBytecode);
     copyFileSync(join(__dirname, "package/game.mjs"), join(folder, "game.mjs"));
-    expect(JSON.parse(run(folder, process.execPath, "game.mjs"))).to.deep.equal({
+    expect(JSON.parse(await run(folder, process.execPath, "game.mjs"))).to.deep.equal({
       shareBps: ["10000", "0"],
       isSdkError: true,
       code: "RULES_MISSING",
     });
   });
 
-  it("has types for a page in the settings of Vite's template, and bundles", () => {
+  it("has types for a page in the settings of Vite's template, and bundles", async () => {
     copyFileSync(join(__dirname, "package/page.ts"), join(folder, "page.ts"));
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(TEMPLATE));
     writeFileSync(join(folder, "index.html"), '<!doctype html><body><script type="module" src="/page.ts"></script>');
     const bin = join(ROOT, "node_modules/.bin");
-    expect(run(folder, process.execPath, require.resolve("typescript/bin/tsc"))).to.equal("");
-    run(folder, join(bin, "vite"), "build", "--logLevel", "error");
+    expect(await run(folder, process.execPath, require.resolve("typescript/bin/tsc"))).to.equal("");
+    await run(folder, join(bin, "vite"), "build", "--logLevel", "error");
     expect(readFileSync(join(folder, "dist/index.html"), "utf8")).to.include("/assets/");
   });
 
@@ -129,18 +129,18 @@ describe("The SDK's package", () => {
     expect(linked.filter((path) => !existsSync(path))).to.deep.equal([]);
   });
 
-  it("creates a game whose rules are tested and admitted, and whose board has no error of types, as it is", () => {
-    const game = createGame(studio, "connect-four");
-    expect(run(game, "npm", "test"))
+  it("creates a game whose rules are tested and admitted, and whose board has no error of types, as it is", async () => {
+    const game = await createGame(studio, "connect-four");
+    expect(await run(game, "npm", "test"))
       .to.contain("fail 0")
       .and.contain("ConnectFour");
-    expect(run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json passed the rules check");
+    expect(await run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json passed the rules check");
   });
 
-  it("writes no game over another, and none with a name that npm refuses", () => {
+  it("writes no game over another, and none with a name that npm refuses", async () => {
     const command = join(folder, "node_modules/.bin/cos-gamenet");
     mkdirSync(join(folder, "taken"));
-    for (const name of ["taken", "My Game"]) expect(() => run(folder, command, "create", name), name).to.throw();
+    for (const name of ["taken", "My Game"]) await expect(run(folder, command, "create", name), name).to.be.rejected;
     expect(readdirSync(join(folder, "taken"))).to.deep.equal([]);
   });
 });

@@ -1,7 +1,8 @@
-import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
+import { promisify } from "node:util";
 import { temporaryFolder } from "../temporaryFolder";
 
 const ROOT = resolve(__dirname, "../../..");
@@ -12,10 +13,15 @@ export interface Studio {
   readonly tarball: string;
 }
 
-/** Runs a program; its output is in the error if it fails. */
-export function run(folder: string, program: string, ...args: readonly string[]): string {
+/**
+ * Runs a program and returns its output. It must not block, because a browser test's process also serves the RPC
+ * endpoint of its network.
+ */
+export async function run(folder: string, program: string, ...args: readonly string[]): Promise<string> {
   const env = { ...process.env, NODE_OPTIONS: "" };
-  return execFileSync(program, args, { cwd: folder, encoding: "utf8", env, stdio: "pipe" });
+  const running = promisify(execFile)(program, args, { cwd: folder, env });
+  running.child.stdin?.end();
+  return (await running).stdout;
 }
 
 /** A running `cos-gamenet`. */
@@ -45,22 +51,22 @@ export function startCommand(folder: string, ...args: readonly string[]): Runnin
 }
 
 /** Packs the SDK as `npm run pack:sdk` does, and installs it. */
-export function openStudio(): Studio {
+export async function openStudio(): Promise<Studio> {
   const folder = temporaryFolder("studio-");
-  const output = run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts", folder);
+  const output = await run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts", folder);
   const tarball = output.trim().split("\n").at(-1) ?? "";
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "studio", type: "module", private: true }));
-  install(folder, tarball);
+  await install(folder, tarball);
   return { folder, tarball };
 }
 
 /** Makes a game by the package's command and installs what it needs; returns its folder. */
-export function createGame({ folder }: Studio, name: string, ...options: readonly string[]): string {
-  run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name, ...options);
-  install(join(folder, name));
+export async function createGame({ folder }: Studio, name: string, ...options: readonly string[]): Promise<string> {
+  await run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name, ...options);
+  await install(join(folder, name));
   return join(folder, name);
 }
 
-function install(folder: string, ...packages: readonly string[]): void {
-  run(folder, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...packages);
+async function install(folder: string, ...packages: readonly string[]): Promise<void> {
+  await run(folder, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...packages);
 }

@@ -1,18 +1,28 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { DAY_MS } from "../../../../protocol/api/daily";
 import { createGame, openStudio, run, startCommand } from "../../../support/processes/studio";
 import { audit, picture } from "../audit";
-import { link, region, see } from "../holder";
+import { button, link, region, see } from "../holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "../person";
 import { passSeconds, playgroundForTimeTravel } from "../playground";
 import { boardOf } from "../table";
 
-/** The runs must be played on one day, so the tests wait for the next one if less than this is left. */
-const PLAY_MS = 120_000;
+/** The runs must be played on one day, so the clocks are moved into the next one if less than this is left. */
+const PLAY_MS = 600_000;
 
 const scoreOf = (page: Page): Promise<string> => region(page, "Result").getByRole("heading").innerText();
+
+/** Makes the first stroke with the pointer, and all others with the keyboard. */
+async function playPutt(page: Page): Promise<void> {
+  const course = boardOf(page).getByRole("application");
+  await course.getByText("Pull back, then let go").waitFor();
+  await audit(page, "putt");
+  await course.dragTo(course, { sourcePosition: { x: 150, y: 150 }, targetPosition: { x: 150, y: 175 } });
+  await course.getByText("0/8").waitFor({ state: "detached" });
+  for (let presses = 0; presses < 600 && !(await region(page, "Result").isVisible()); presses++)
+    await page.keyboard.press(" ", { delay: 100 });
+}
 
 describe("A single-player game", () => {
   let browser: Browser;
@@ -21,8 +31,8 @@ describe("A single-player game", () => {
   let [id, score] = ["", ""];
 
   before(async () => {
-    const folder = createGame(openStudio(), "bullseye", "--single-player");
-    run(folder, "npm", "test");
+    const folder = await createGame(await openStudio(), "bullseye", "--single-player");
+    await run(folder, "npm", "test");
     const site = (await playgroundForTimeTravel({ mustBeIntact: true })).webApp.url;
     id = await startCommand(folder, "publish", "--site", site).said(/\/play\/(\d+)$/);
     browser = await startBrowser();
@@ -31,7 +41,7 @@ describe("A single-player game", () => {
 
   before(async () => {
     const left = DAY_MS - (Date.now() % DAY_MS);
-    if (left < PLAY_MS) await sleep(left + 5_000);
+    if (left < PLAY_MS) await passSeconds(PLAY_MS / 1_000);
   });
 
   after(async () => {
@@ -43,19 +53,27 @@ describe("A single-player game", () => {
     const { page } = player;
     await page.goto("/");
     await page.getByRole("link", { name: /Daily challenge: Putt/ }).click();
-    const course = boardOf(page).getByRole("application");
-    await course.getByText("Pull back, then let go").waitFor();
-    await audit(page, "putt");
-    await course.dragTo(course, { sourcePosition: { x: 150, y: 150 }, targetPosition: { x: 150, y: 175 } });
-    await course.getByText("0/8").waitFor({ state: "detached" });
-    for (let presses = 0; presses < 600 && !(await region(page, "Result").isVisible()); presses++)
-      await page.keyboard.press(" ", { delay: 100 });
+    await playPutt(page);
     await pressAsPlayer(page, "Save my score", false);
     await see(page, "Rank 1 of 1");
     await audit(page, "putt-result");
     await page.goto("/");
     await see(page, "1-day streak");
     await picture(page, "daily-card");
+  });
+
+  it("keeps the score of a visitor who leaves the page before saving it", async () => {
+    const visitor = await newPerson(browser, new URL(player.page.url()).origin, "phone");
+    const { page } = visitor;
+    await page.goto("/play/putt?run");
+    await playPutt(page);
+    await page.goto("/play/putt");
+    await see(page, /^Your score of .+ is not saved yet\.$/);
+    await audit(page, "unsaved-score");
+    await pressAsPlayer(page, "Save my score", false);
+    await see(page, "2 scores");
+    await button(page, "Save my score").waitFor({ state: "detached" });
+    await visitor.leave();
   });
 
   it("is made from the template, and shows a score at once without publishing the run", async () => {
