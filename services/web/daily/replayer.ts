@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { RUN_LIMITS } from "../../../protocol/game/runs";
 import { HttpError } from "../../../runtime/http/httpError";
@@ -22,14 +23,23 @@ export const invalidRun = (code: RunError["code"]): HttpError => new HttpError(4
 export class Replayer {
   private readonly thread = new JobThread<ReplayJobs>(require.resolve("./replayThread"));
   private readonly queue = new ReplayQueue();
+  /** The results of the runs in the queue, by a hash of each run. */
+  private readonly pending = new Map<string, Promise<number | RunError["code"]>>();
   private rested: Promise<void> | undefined;
 
   /**
-   * Returns the score of an input log.
+   * Returns the score of an input log. A retry of a run that is still waiting takes no second place in the queue.
    * @throws `HttpError` with the code of a `RunError`, or with RATE_LIMITED or BUSY if too many runs are waiting.
    */
   async scoreOf(submitter: Submitter, setup: RunSetup, log: string): Promise<number> {
-    const result = await this.queue.run(submitter, () => this.replay(setup, log));
+    const key = createHash("sha256")
+      .update([submitter.owner, setup.code, setup.callGas, setup.seed, log].join())
+      .digest("hex");
+    const replaying =
+      this.pending.get(key) ??
+      this.queue.run(submitter, () => this.replay(setup, log)).finally(() => this.pending.delete(key));
+    this.pending.set(key, replaying);
+    const result = await replaying;
     if (typeof result === "string") throw invalidRun(result);
     return result;
   }

@@ -201,12 +201,18 @@ describe("The replay of runs [DAILY-3]", () => {
     await Promise.all([...flood, replay("127.0.0.3")]);
   });
 
+  it("gives the retries of a waiting run its score, and leaves room for the player's next run", async () => {
+    const retries = Array.from({ length: 3 }, () => replay("127.0.0.4"));
+    expect(await codeOf(replay("127.0.0.4", PUTT, "0x"))).to.equal("RUN_UNFINISHED");
+    expect(new Set(await Promise.all(retries)).size).to.equal(1);
+  });
+
   it("lets another address go ahead of a flood, and bounds the flood's queue", async () => {
     const order: string[] = [];
     const addresses = ["127.0.0.2", "127.0.0.2", "127.0.0.2", "127.0.0.3"];
     await Promise.all(
-      addresses.map((address) =>
-        replay(address).then(
+      addresses.map((address, at) =>
+        replay(address, { ...PUTT, callGas: PUTT.callGas + at }).then(
           () => order.push(address),
           ({ code }) => order.push(code),
         ),

@@ -51,7 +51,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
     Promise.all([ask<Leaderboard>(server, `${DAILY_PATH}/${newest.id}`), createRulesEvm()])
       .then(([{ day, seed = "" }, evm]) => {
         started.value = { game: newest, day, seed, run: new Run(evm, { ...newest, seed }) };
-        retryUnsavedRun(newest.id, seed);
+        for (const id of newest.versions ?? [newest.id]) retryUnsavedRun(id, seed);
       })
       .catch(fail);
   }, []);

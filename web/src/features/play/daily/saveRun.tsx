@@ -87,7 +87,7 @@ export function SaveButton({ saving, look }: { readonly saving: Saving; readonly
   return (
     <>
       <Failure problem={saving.problem} />
-      {saving.canSave && (
+      {(saving.canSave || saving.isBusy) && (
         <button class={look} aria-busy={saving.isBusy} aria-disabled={saving.isBusy} onClick={saving.save}>
           {t("Save my score")}
         </button>
@@ -102,6 +102,8 @@ export function UnsavedScore({ gameId, board }: { readonly gameId: number; reado
   const best = seed === undefined ? undefined : unsavedRuns().best({ gameId, seed });
   const run = best && best.score > (board?.own?.score ?? -1) ? best : undefined;
   const saving = useSaving(run);
+  // The site has this score, even if the request that submitted it has failed.
+  if (best !== undefined && run === undefined) return null;
   return (
     <>
       {run && <p key={run.score}>{t("Your score of {score} is not saved yet.", { score: scoreText(run.score) })}</p>}
