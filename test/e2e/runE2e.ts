@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism, constants, setPriority } from "node:os";
 import { join } from "node:path";
@@ -7,9 +7,10 @@ import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
 import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
-// Entry point of `npm run test:e2e`. Browser tests run first. On a machine with enough cores, several groups of them
-// run at once, each on a network of its own. The other tests that depend on real time follow. Tests that only compute
-// run in the background from the start, and use the CPU time during which the others wait for blocks.
+// Entry point of `npm run test:e2e`. Browser tests run first, on networks with relayers and then on networks without.
+// On a machine with enough cores, several groups of them run at once, each on a network of its own. The other tests that
+// depend on real time follow. Tests that only compute run in the background from the start, and use the CPU time during
+// which the others wait for blocks.
 
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
@@ -29,7 +30,18 @@ const BACKGROUND = [
   "models",
   "processes/hardhat/gasReport.test.ts",
   "processes/hardhat/startup.test.ts",
+  "processes/hardhat/testTask.test.ts",
 ];
+
+/**
+ * The browser tests that use neither cross-chain messages, validators nor batch certificates. Their networks start no
+ * relayers, which would use most of the CPU time of an idle network.
+ */
+const WITHOUT_RELAYERS = [
+  ...["account", "boardIsolation", "boards", "eas", "files", "firstMinute", "friends", "hostileBoard"],
+  ...["hostileServer", "installedApp", "login", "names", "oneBalance", "opponents", "pages", "polls", "savings"],
+  ...["starting", "trouble", "world", "worldFolder", "years/singlePlayer"],
+].map((name) => `browser/${name}.test.ts`);
 
 /** Number of browser test files that make it worth starting another network. */
 const FILES_PER_NETWORK = 6;
@@ -48,10 +60,23 @@ interface Job {
   report(): Promise<boolean>;
 }
 
-function startJob(name: string, args: readonly string[], priority?: number): Job {
+interface JobOptions {
+  readonly isBackground?: boolean;
+  /** Additional environment variables. */
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+/** Lets a process and its future children use only the CPU time that other processes leave. */
+function moveToBackground(pid: number): void {
+  setPriority(pid, constants.priority.PRIORITY_LOW);
+  // With a low priority alone, a process finishes its time slice first, which delays every request between the others.
+  if (process.platform === "linux") spawnSync("chrt", ["--idle", "--all-tasks", "--pid", "0", `${pid}`]);
+}
+
+function startJob(name: string, args: readonly string[], { isBackground, env }: JobOptions = {}): Job {
   const startedAt = performance.now();
-  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"] });
-  if (priority !== undefined && child.pid !== undefined) setPriority(child.pid, priority);
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...env } });
+  if (isBackground === true && child.pid !== undefined) moveToBackground(child.pid);
   const held: (Buffer | string)[] = [];
   let print = (data: Buffer | string): void => void held.push(data);
   for (const output of [child.stdout, child.stderr]) output.on("data", (data: Buffer) => print(data));
@@ -69,47 +94,52 @@ function startJob(name: string, args: readonly string[], priority?: number): Job
   };
 }
 
-/** Sorts the files of a shard into the three kinds that are run differently. Each kind is divided evenly. */
+/** Sorts the files of a shard into the four kinds that are run differently. Each kind is divided evenly. */
 function selectFiles(paths: readonly string[], shard: Shard) {
   const files = testFilesIn(paths);
   const within = (places: readonly string[]): string[] => {
     const selected = new Set(testFilesIn(places.map((place) => join(__dirname, place))));
     return files.filter((file) => selected.has(file));
   };
-  const [browser, background] = [within(["browser"]), within(BACKGROUND)];
+  const [browser, withoutRelayers, background] = [within(["browser"]), within(WITHOUT_RELAYERS), within(BACKGROUND)];
+  const withRelayers = browser.filter((file) => !withoutRelayers.includes(file));
   const others = files.filter((file) => !browser.includes(file) && !background.includes(file));
   return {
-    browser: filesOfShard(browser, shard),
+    withRelayers: filesOfShard(withRelayers, shard),
+    withoutRelayers: filesOfShard(withoutRelayers, shard),
     background: filesOfShard(background, shard),
     others: filesOfShard(others, shard),
   };
 }
 
 async function main(paths: string[], { grep, deep, shard }: Options): Promise<void> {
-  const { browser, background, others } = selectFiles(paths, shard);
+  const { withRelayers, withoutRelayers, background, others } = selectFiles(paths, shard);
+  const browser = [...withRelayers, ...withoutRelayers];
   if (deep) process.env.DEEP = "1";
   if (!(await startJob("Compilation", [HARDHAT, "compile"]).report())) process.exit(1);
   // Otherwise each of the concurrent processes would build the same files.
   if (browser.length > 0) await Promise.all([ensureBuilt("web"), ensureBuilt("programs")]);
 
   const filter = grep === undefined ? [] : ["--grep", grep];
-  const start = (name: string, runner: readonly string[], files: readonly string[], priority?: number): Job[] =>
-    files.length === 0 ? [] : [startJob(name, [...runner, ...filter, ...files], priority)];
+  const start = (name: string, runner: readonly string[], files: readonly string[], options?: JobOptions): Job[] =>
+    files.length === 0 ? [] : [startJob(name, [...runner, ...filter, ...files], options)];
   const results: boolean[] = [];
   const report = async (jobs: readonly Job[]): Promise<void> => {
     for (const job of jobs) results.push(await job.report());
   };
 
   const maxNetworks = Math.max(1, Math.floor(availableParallelism() / CORES_PER_NETWORK));
-  const count = Math.min(maxNetworks, Math.ceil(browser.length / FILES_PER_NETWORK));
+  const startOnNetworks = (name: string, files: readonly string[], options?: JobOptions): Job[] => {
+    const count = Math.min(maxNetworks, Math.ceil(files.length / FILES_PER_NETWORK));
+    return Array.from({ length: count }, (_, at) => at + 1).flatMap((index) =>
+      start(`${name}, network ${index} of ${count}`, ON_ONE_NETWORK, filesOfShard(files, { index, count }), options),
+    );
+  };
+
   console.log(`Test files: ${browser.length} browser, ${others.length} other, ${background.length} in the background`);
-  const backgroundJobs = start("Background tests", IN_WORKERS, background, constants.priority.PRIORITY_LOW);
-  const networks = Array.from({ length: count }, (_, at) => ({ index: at + 1, count }));
-  await report(
-    networks.flatMap((network) =>
-      start(`Browser tests on network ${network.index} of ${count}`, ON_ONE_NETWORK, filesOfShard(browser, network)),
-    ),
-  );
+  const backgroundJobs = start("Background tests", IN_WORKERS, background, { isBackground: true });
+  await report(startOnNetworks("Browser tests with relayers", withRelayers));
+  await report(startOnNetworks("Browser tests without relayers", withoutRelayers, { env: { WITHOUT_RELAYERS: "1" } }));
   await report(start("Other tests", IN_WORKERS, others));
   await report(backgroundJobs);
   if (results.includes(false)) {

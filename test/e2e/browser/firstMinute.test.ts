@@ -31,7 +31,9 @@ async function beatTheBot(page: Page): Promise<void> {
           .count()) ===
         9 - marks;
       while (!(await result.isVisible()) && !(await isReady())) await page.waitForTimeout(100);
-      if ((await status.count()) === 0 || (await status.textContent()) === "Game over") break;
+      // The status disappears soon after the game ends, so it must be read without waiting for it.
+      const [text = "Game over"] = await status.allTextContents();
+      if (text === "Game over") break;
       const labels = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute("aria-label") ?? ""));
       await cells.nth(bestCell(labels) ?? 0).click();
     }

@@ -13,7 +13,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { audit, picture } from "./audit";
-import { act, button, confirm, link, pay, region, see, useWallet } from "./holder";
+import { SLOW, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { bySeats, mark } from "./table";
@@ -182,6 +182,7 @@ describe("The world", () => {
     const folder = temporaryFolder("second-");
     const [second, liar] = await Promise.all([startPrivateServer(local.webApp.url, folder), StaticFileServer.start()]);
     const page = await (await browser.newContext(DEVICES.phone)).newPage();
+    page.setDefaultTimeout(SLOW.timeout);
     try {
       writeFileSync(join(folder, "world.html"), await (await fetch(`${local.webApp.url}/world.html`)).text());
       const grid = (await (await fetch(`${second.url}/grid?x=0&y=0&radius=2`)).json()) as { scene: { cid: string } }[];

@@ -9,7 +9,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { png, stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { expectAccessible } from "./audit";
-import { button, see } from "./holder";
+import { SLOW, button, see } from "./holder";
 import { DEVICES, startBrowser } from "./person";
 import { playground } from "./playground";
 import { COUNT_DRAWING, WEBGL, atRest, drawingOf, standsAt, travel } from "./world";
@@ -42,6 +42,7 @@ describe("world.html in a folder, on a stranger's host", () => {
 
   async function visit(at: string, script = ""): Promise<void> {
     page = await (await browser.newContext(DEVICES.phone)).newPage();
+    page.setDefaultTimeout(SLOW.timeout);
     page.on("pageerror", ({ message }) => errors.push(message));
     await page.addInitScript(COUNT_DRAWING + script);
     await page.goto(`${pathToFileURL(file)}#servers=${host.origin}&at=${at}`);
