@@ -137,7 +137,8 @@ describe("The work clock", () => {
     await layer2.launch();
     // All in one block, so that they are due in the same second.
     const timeout = encodeTransaction({ kind: "SessionTimeout", session: SESSION });
-    const options = { value: await rollup.forcePrice(timeout), gasLimit: 120_000 };
+    const { maxFeePerGas: gasPrice } = await ethers.provider.getFeeData();
+    const options = { value: await rollup.forcePrice(timeout), gasLimit: 120_000, gasPrice };
     await ethers.provider.send("evm_setAutomine", [false]);
     try {
       for (let i = 0; i < 128; i++) await rollup.connect(stranger).force(timeout, options);

@@ -30,7 +30,9 @@ const deployed = async (): Promise<Layer2> =>
 
 /** Forces time-outs in one block; returns its time. */
 async function flood(layer2: Layer2, sender: Signer, count: number): Promise<bigint> {
-  const options = { value: BigInt(METER.SessionTimeout) * PEAK, gasLimit: 200_000 };
+  // Without a gas price, Hardhat would execute all pending transactions again to suggest one for each.
+  const { maxFeePerGas: gasPrice } = await ethers.provider.getFeeData();
+  const options = { value: BigInt(METER.SessionTimeout) * PEAK, gasLimit: 200_000, gasPrice };
   await ethers.provider.send("evm_setAutomine", [false]);
   try {
     for (let i = 0; i < count; i++) await layer2.fixture.rollup.connect(sender).force(TIMEOUT, options);

@@ -90,7 +90,7 @@ describe("sources for an explorer", () => {
       // Behind the proxy's salt and the creation code, as the chain has it.
       if (args.length > 0) expect(data.slice(2 + 64 + bytecode.length - 2), name).to.equal(sent.constructorArguments);
       else expect(new Interface(abi).deploy.inputs, name).to.have.lengthOf(0);
-      expect(JSON.parse(sent.sourceCode ?? ""), name).to.deep.equal(input);
+      expect(sent.sourceCode, name).to.equal(JSON.stringify(input));
     }
     const handedIn = stub.calls.filter(({ action }) => action === "verifysourcecode");
     expect(handedIn).to.have.lengthOf(contracts.length);

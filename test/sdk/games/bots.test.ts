@@ -1,3 +1,4 @@
+import { equal, notEqual } from "node:assert/strict";
 import { expect } from "chai";
 import { hexlify } from "ethers";
 import type { BotLevel } from "../../../protocol/api/bots";
@@ -34,9 +35,10 @@ async function play(rules: Rules, players: readonly Player[]): Promise<readonly 
     if (before[0]?.shares) return before[0].shares;
     for (const [seat, player] of players.entries()) {
       const move = await player(positions[seat]!);
-      if (move !== undefined) expect(await table?.play(seat, move)).to.equal(undefined);
+      // With Hardhat's matchers, `expect` would take longer than the move.
+      if (move !== undefined) equal(await table?.play(seat, move), undefined);
     }
-    expect(positions, "somebody moves").not.to.equal(before);
+    notEqual(positions, before, "somebody moves");
   }
 }
 

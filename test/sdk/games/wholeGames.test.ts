@@ -12,6 +12,7 @@ import {
 } from "../../../sdk/games/simplePlayers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
+import { expectDeepEqual } from "../../support/expectDeepEqual";
 import { Random } from "../../support/random";
 import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
@@ -86,7 +87,7 @@ class SampleGame<View, Choice> {
     }
     for (let other = 0; other <= this.secrets.length; ++other) {
       if (waiting.includes(other)) continue;
-      expect(await this.movesOf(view, other), hexlify(state)).to.deep.equal([]);
+      expectDeepEqual(await this.movesOf(view, other), [], hexlify(state));
       for (const move of moves) expect(await this.rules.play(state, BigInt(other), move)).to.equal(undefined);
     }
   }
@@ -109,8 +110,8 @@ class SampleGame<View, Choice> {
       const [first = 0] = waiting;
       expect(await this.rules.turn(state), hexlify(state)).to.equal(waiting.length === 1 ? BigInt(first) : ANYONE);
     } else {
-      expect(result.map(BigInt), hexlify(state)).to.deep.equal(outcome?.shareBps);
-      expect(waiting, hexlify(state)).to.deep.equal([]);
+      expectDeepEqual(result.map(BigInt), outcome?.shareBps, hexlify(state));
+      expectDeepEqual(waiting, [], hexlify(state));
     }
     return result;
   }

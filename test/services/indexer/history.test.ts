@@ -9,6 +9,7 @@ import { Changes } from "../../../services/indexer/changes";
 import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/entities";
 import { IndexerStore, indexerSchema } from "../../../services/indexer/indexerStore";
 import { HistoryWriter, deleteHistory, encodeReplay, findReplay } from "../../../services/indexer/layer2/history";
+import { expectDeepEqual } from "../../support/expectDeepEqual";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -101,7 +102,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       ];
       for (const filter of filters) {
         for (const limit of [1, 7, 100])
-          expect(await listAll(store, filter, limit), JSON.stringify(filter)).to.deep.equal(expected(filter));
+          expectDeepEqual(await listAll(store, filter, limit), expected(filter), JSON.stringify(filter));
       }
     });
 
@@ -109,14 +110,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await store.query(
         "insert into indexer_terms select distinct term, id from indexer_terms, indexer_pages where true on conflict do nothing",
       );
-      expect(await listAll(store, { subject: "game:7" }, 1)).to.deep.equal(expected({ subject: "game:7" }));
+      expectDeepEqual(await listAll(store, { subject: "game:7" }, 1), expected({ subject: "game:7" }));
     });
 
     it("continues a stream after any event", async () => {
       const keys = ["0", ...expected({ chain: LAYER2 }).map(({ key }) => key)];
       for (const [at, after] of keys.entries()) {
         const found = await eventsAfter(store, LAYER2, after, 20);
-        expect(found.map(({ key }) => key)).to.deep.equal(keys.slice(at + 1, at + 21));
+        expectDeepEqual(
+          found.map(({ key }) => key),
+          keys.slice(at + 1, at + 21),
+        );
       }
     });
 
@@ -126,7 +130,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect((await listAll(store, { chain: LAYER2 }, 100))[0]?.block).to.equal(4);
       await deleteHistory(store, before, 32);
       const retained = ALL.filter(({ event }) => event.chainId === HOME || event.block >= 6);
-      expect(await listAll(store, { subject: "leaf:1" }, 100)).to.deep.equal(expected({}, retained));
+      expectDeepEqual(await listAll(store, { subject: "leaf:1" }, 100), expected({}, retained));
       expect(
         await store.query("select 1 from indexer_terms where page not in (select id from indexer_pages)"),
       ).to.deep.equal([]);

@@ -9,6 +9,7 @@ import { ROUTES } from "../../../services/indexer/api/routes/routes";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../../../services/indexer/indexerConfig";
 import { startIndexer } from "../../../services/indexer/startIndexer";
 import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
+import { expectDeepEqual } from "../expectDeepEqual";
 import { temporaryFolder } from "../temporaryFolder";
 import { until as pollUntil } from "./operators";
 
@@ -48,7 +49,7 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
     const body: unknown = await response.json();
     expect(response.status, `${path}: ${JSON.stringify(body)} ${warnings.at(-1)}`).to.equal(200);
     const route = ROUTES.find((each) => new RegExp(`^${each.path.replace(/:\w+/g, "[^/]+")}(\\?|$)`).test(path));
-    expect(route?.output.parse(body), path).to.deep.equal(body);
+    expectDeepEqual(route?.output.parse(body), body, path);
     return body as Value;
   }
   /** Polls a path until its answer is wanted. */

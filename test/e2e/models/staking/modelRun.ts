@@ -4,6 +4,7 @@ import { ethers, network } from "hardhat";
 import { id, toBeHex, type Interface } from "ethers";
 import type { COSStaking, COSToken, NodeStaking, ReaderMock, Vault } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
+import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { generator } from "../../../support/random";
 import { ExactPool, difference, type Fraction } from "../../../contracts/staking/exactPool";
 import { DAY, SCALE, WEEK, now, type PoolFixture } from "../../../support/contracts/staking";
@@ -250,7 +251,7 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     for (const id of sampled) {
       const position = exact.positions.get(id)!;
       const [, weight, from, to, integralFrom, integralTo] = [next(), next(), next(), next(), next(), next()];
-      expect([weight, from, to]).to.deep.equal([position.weight, position.from, position.to]);
+      expectDeepEqual([weight, from, to], [position.weight, position.from, position.to]);
       this.expectIntegral(integralFrom!, difference(position.inverseFrom, NOTHING, SCALE));
       if (position.inverseTo === undefined) expect(integralTo).to.equal(0n);
       else this.expectIntegral(integralTo!, difference(position.inverseTo, NOTHING, SCALE));

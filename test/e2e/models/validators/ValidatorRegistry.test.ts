@@ -5,6 +5,7 @@ import { ethers } from "hardhat";
 import { sortSigners } from "../../../../protocol/crosschain/quorum";
 import type { Delegation, ValidatorRegistry } from "../../../../typechain-types";
 import { REMOTE_CHAIN } from "../../../support/contracts/crosschain";
+import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { generator } from "../../../support/random";
 import { readValues } from "../../../support/contracts/readValues";
 import {
@@ -440,18 +441,22 @@ describe("ValidatorRegistry against a model", () => {
           averageBond: [delegation, "averageBondOf", address],
         });
         const free = ([STATUS.none, STATUS.closed, STATUS.slashed] as readonly bigint[]).includes(operator.status);
-        expect(found, where).to.deep.equal({
-          // VAL-1 to VAL-4.
-          members: BigInt(model.members.length),
-          electorate: BigInt(model.electorate),
-          publishableFrom: model.publishableFrom,
-          latestEpoch: BigInt(model.epochs.length),
-          // VAL-5 to VAL-7.
-          closableAt: operator.status === STATUS.inactive ? model.closableAt(operator) : 0n,
-          presentVotes: BigInt(model.votes(operator)),
-          boundPosition: free ? 0n : position,
-          bond: bondOf(operator),
-        });
+        expectDeepEqual(
+          found,
+          {
+            // VAL-1 to VAL-4.
+            members: BigInt(model.members.length),
+            electorate: BigInt(model.electorate),
+            publishableFrom: model.publishableFrom,
+            latestEpoch: BigInt(model.epochs.length),
+            // VAL-5 to VAL-7.
+            closableAt: operator.status === STATUS.inactive ? model.closableAt(operator) : 0n,
+            presentVotes: BigInt(model.votes(operator)),
+            boundPosition: free ? 0n : position,
+            bond: bondOf(operator),
+          },
+          where,
+        );
         expect(principal === 0n, where).to.equal(operator.status === STATUS.slashed);
         // VAL-13.
         model.pass(await now());

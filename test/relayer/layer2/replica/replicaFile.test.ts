@@ -12,6 +12,7 @@ import { RelayerError } from "../../../../runtime/errors";
 import { ReplicaFile, type ReplicaFileOptions } from "../../../../relayer/layer2/replica/replicaFile";
 import type { Replica } from "../../../../relayer/layer2/replica/replica";
 import { MemoryStorage } from "../../../../relayer/layer2/replica/replicaStorage";
+import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { Random } from "../../../support/random";
 import { ScriptedBatches } from "../../../support/layer2/scriptedBatches";
 import { temporaryFolder } from "../../../support/temporaryFolder";
@@ -82,11 +83,11 @@ describe("the state of a follower in a file", function () {
     expect([replica.at.hash, replica.final.hash]).to.deep.equal([expected.at.hash, expected.final.hash]);
     for (const state of ["latest", "final"] as const) {
       for (let index = 1; index < expected.ledger.nextLeaf; index += STRIDE) {
-        expect(replica.prove(index, state)).to.deep.equal(expected.prove(index, state));
+        expectDeepEqual(replica.prove(index, state), expected.prove(index, state));
       }
     }
-    expect(replica.ledger.state()).to.deep.equal(expected.ledger.state());
-    expect(replica.settled?.state()).to.deep.equal(expected.settled?.state());
+    expectDeepEqual(replica.ledger.state(), expected.ledger.state());
+    expectDeepEqual(replica.settled?.state(), expected.settled?.state());
     expect(leavesOf(replica.ledger)).to.equal(leavesOf(expected.ledger));
   }
 
@@ -111,13 +112,13 @@ describe("the state of a follower in a file", function () {
         for (const each of both) each.put(index, value);
       }
       const read = 1 + random.below(2_000);
-      expect(ledger.leaf(read)).to.deep.equal(expected.leaf(read));
-      expect(ledger.witness()).to.deep.equal(expected.witness());
+      expectDeepEqual(ledger.leaf(read), expected.leaf(read));
+      expectDeepEqual(ledger.witness(), expected.witness());
       for (const [i, each] of both.entries()) undos[i]?.push(each.commit(0n));
-      expect(ledger.state()).to.deep.equal(expected.state());
+      expectDeepEqual(ledger.state(), expected.state());
       if (round % 5 === 0) for (const [i, each] of both.entries()) for (const undo of undos[i] ?? []) each.revert(undo);
-      expect(ledger.state()).to.deep.equal(expected.state());
-      expect(ledger.prove(read)).to.deep.equal(expected.prove(read));
+      expectDeepEqual(ledger.state(), expected.state());
+      expectDeepEqual(ledger.prove(read), expected.prove(read));
     }
   });
 

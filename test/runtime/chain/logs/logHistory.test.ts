@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { RpcError, type Ask } from "../../../../runtime/chain/endpoints/rpc";
 import { LogHistory } from "../../../../runtime/chain/logs/logHistory";
+import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { ADDRESSES, FILTER, LimitedChain, TOPICS, type Limits } from "./limitedChain";
 
 /** Error messages of real nodes and providers, from their source code and from public bug reports. */
@@ -25,7 +26,7 @@ describe("LogHistory", () => {
       if (limit === "rate") chain.requests = LIMITS.rate - 1;
       const { logs, from, failure } = await search(chain.ask);
       const oldest = limit === "history" ? LIMITS.history : 1;
-      expect(logs).to.deep.equal(chain.logs(oldest, HEAD));
+      expectDeepEqual(logs, chain.logs(oldest, HEAD));
       // A block without logs may count as pruned or not.
       expect(Number(from)).to.be.within(oldest, oldest + 9);
       expect(failure !== undefined).to.equal(limit === "history");
@@ -37,7 +38,7 @@ describe("LogHistory", () => {
       for (const addresses of [1, 10, 47])
         for (const topics of [4, 13]) {
           const chain = new LimitedChain(blocks * 20, blocks, { blocks, addresses, topics });
-          expect((await search(chain.ask)).logs).to.deep.equal(chain.logs(1, chain.head));
+          expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, chain.head));
           const minimum = 20 * Math.ceil(ADDRESSES.length / addresses) * Math.ceil(TOPICS.length / topics);
           expect(chain.requests, JSON.stringify(chain.limits)).to.be.lessThan(6 * minimum + 100);
         }
@@ -53,7 +54,7 @@ describe("LogHistory", () => {
         if (method === "eth_getLogs" && seed % 100 < percent) throw new RpcError("chain", method, 7, "nein", undefined);
         return chain.ask(method, params);
       };
-      expect((await search(ask)).logs).to.deep.equal(chain.logs(1, chain.head));
+      expectDeepEqual((await search(ask)).logs, chain.logs(1, chain.head));
     });
   }
 
@@ -73,7 +74,7 @@ describe("LogHistory", () => {
     it(`notices that an endpoint silently returns only ${results} logs`, async () => {
       const chain = new LimitedChain(HEAD, 2, { results });
       chain.error = undefined;
-      expect((await search(chain.ask)).logs).to.deep.equal(chain.logs(1, HEAD));
+      expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, HEAD));
     });
   }
 
@@ -102,7 +103,7 @@ describe("LogHistory", () => {
         throw new RpcError("chain", method, 7, "nein", undefined);
       return response;
     };
-    expect(await search(ask)).to.deep.equal({ from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });
+    expectDeepEqual(await search(ask), { from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });
   });
 
   it("stops as soon as the caller has found enough", async () => {
