@@ -12,7 +12,7 @@ import type { Priority } from "./batches/workBudget";
 import { RebaseNeeded } from "./batches/batcher";
 import { diagnose } from "./intake/diagnosis";
 import { SessionEnded, type LogSession, type LogStore } from "./storage/logPort";
-import { InFlight } from "./intake/inFlight";
+import { InFlight, interrupted } from "./intake/inFlight";
 import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
 import type { Change } from "./execution/draft";
 import type { BatchHeader, Engine, SealedBatch } from "./execution/engine";
@@ -165,6 +165,11 @@ export class Sequencer {
         readonly index: OwnerIndex;
         readonly engine: Engine;
         readonly halt: Halt;
+        /**
+         * Resolves once the transactions executed so far are in the log, or rejects with status 503. Await it between
+         * reading the state and sending the result, so that no player reacts to a move that a failover can undo.
+         */
+        readonly durable: () => Promise<void>;
       }
     | undefined {
     const recovered = this.served();
@@ -174,6 +179,7 @@ export class Sequencer {
       index: recovered.index,
       engine: recovered.engine,
       halt: this.halt,
+      durable: () => this.inFlight.track(this.logged(recovered)),
     };
   }
 
@@ -585,6 +591,12 @@ export class Sequencer {
   }
 
   // ---- reading
+
+  private async logged({ log }: RecoveredState): Promise<void> {
+    // The assembler appends a transaction's record one microtask after the engine has applied it.
+    await Promise.resolve();
+    await log.durable().catch(() => Promise.reject(interrupted()));
+  }
 
   private pending() {
     const recovered = this.served();

@@ -7,7 +7,7 @@ import { isSeat, type Source } from "../quotas/source";
 import type { Sequencer, SequencerNotification } from "../sequencer";
 import { leafJson, type JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
-import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
+import { ownersOf, receiptJson, resultJson, sessionJson } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
 import { mayRead, outsideSeat, requireScope, tableIndexOf } from "./seatLane";
 import { stateOf } from "./stateRoutes";
@@ -15,6 +15,8 @@ import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
 /** The maximum number of topics that one connection can subscribe to. */
 const MAX_TOPICS = 4_000;
+
+type PendingState = NonNullable<Sequencer["state"]>;
 
 interface Client {
   readonly id: number;
@@ -68,6 +70,8 @@ export class Layer2Socket implements SocketHandler {
   private readonly statusOf: (batch: bigint) => BatchStatus;
   /** The batch progress that was last sent to subscribers. */
   private shown: Numbers;
+  /** Resolves when all queued messages have been sent or dropped. */
+  private sent: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: SocketDeps) {
     const { progress } = deps.sequencer;
@@ -80,7 +84,9 @@ export class Layer2Socket implements SocketHandler {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.
-    const responded = this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
+    const responded = this.respond(client, text).then((response) => {
+      if (response !== undefined) this.deps.send([id], JSON.stringify(response));
+    });
     const { state } = this.deps.sequencer;
     if (state !== undefined && (!isSeat(source.id) || mayRead(state, source.id))) return;
     // Close the connection, so that the client looks for the leader, or so that the tokens of past games cannot occupy
@@ -114,18 +120,16 @@ export class Layer2Socket implements SocketHandler {
     const sessions = changes.filter(({ before, after }) => before?.kind === "Session" || after?.kind === "Session");
     for (const index of new Set(sessions.map((change) => change.index))) {
       this.endPastSeats(state, index);
-      this.send(topicOf.session(index), () => ({
-        event: "session",
-        index,
-        session: sessionJson(state, index) ?? null,
-      }));
+      const event = (): JsonValue => ({ event: "session", index, session: sessionJson(state, index) ?? null });
+      this.send(topicOf.session(index), event, state);
     }
     for (const { owner, leaves } of ownersOf(state, changes)) {
-      this.send(topicOf.owner(owner), () => ({
+      const event = (): JsonValue => ({
         event: "owner",
         owner: hexlify(owner),
         leaves: [...leaves].sort((a, b) => a - b),
-      }));
+      });
+      this.send(topicOf.owner(owner), event, state);
     }
   }
 
@@ -134,19 +138,32 @@ export class Layer2Socket implements SocketHandler {
     for (const client of this.subscribers.of(topicOf.session(index)) ?? []) {
       if (!isSeat(client.source.id) || mayRead(state, client.source.id)) continue;
       this.subscribers.delete(topicOf.session(index), client);
-      this.deps.send([client.id], JSON.stringify({ event: "session", index, session: null }));
+      void this.enqueue([client.id], { event: "session", index, session: null }, state);
     }
   }
 
   /** Encodes an event once, and only if somebody subscribed to it. */
-  private send(topic: string, event: () => JsonValue): void {
+  private send(topic: string, event: () => JsonValue, state?: PendingState): void {
     const subscribed = this.subscribers.of(topic);
     if (subscribed === undefined) return;
     const clients = [...subscribed].map(({ id }) => id);
-    this.deps.send(clients, JSON.stringify(event()));
+    void this.enqueue(clients, event(), state);
   }
 
-  private async respond(client: Client, text: string): Promise<JsonValue> {
+  /**
+   * Sends a message after those queued before it.
+   * @param state The state that the message was just read from. The message waits until that state is durable. If the
+   * sequencer stops serving first, the message is dropped and the result rejects, which the caller may ignore.
+   */
+  private enqueue(clients: readonly number[], message: JsonValue, state: PendingState | undefined): Promise<void> {
+    const [text, before] = [JSON.stringify(message), this.sent];
+    const sending = Promise.all([before, state?.durable()]).then(() => this.deps.send(clients, text));
+    this.sent = sending.catch(() => before);
+    return sending;
+  }
+
+  /** Returns the response to a message, or undefined if it has already been sent in order with the events. */
+  private async respond(client: Client, text: string): Promise<JsonValue | undefined> {
     let id: string | number | null = null;
     try {
       const { sequencer, rate } = this.deps;
@@ -154,16 +171,20 @@ export class Layer2Socket implements SocketHandler {
       const given = JSON.parse(text) as { readonly id?: unknown };
       if (typeof given?.id === "string" || typeof given?.id === "number") id = given.id;
       const message = clientMessage.parse(given);
-      stateOf(sequencer);
+      const state = stateOf(sequencer);
       if ("submit" in message) {
         requireScope(sequencer.state, client.source.id, message.submit);
         rate.require(client.source, message.submit.length - paid);
         const results = await sequencer.intake.submit(client.source.address, message.submit, client.source.id);
+        // The events that the transactions caused precede the response.
+        await this.sent;
         return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
       }
       if ("unsubscribe" in message) this.change(client, message.unsubscribe, "delete");
-      else if (isSeat(client.source.id)) return { id, ...this.subscribeSeat(client, message.subscribe) };
-      else this.subscribe(client, message.subscribe);
+      else if (isSeat(client.source.id)) {
+        await this.enqueue([client.id], { id, ...this.subscribeSeat(client, message.subscribe) }, state);
+        return undefined;
+      } else this.subscribe(client, message.subscribe);
       return { id, subscribed: topicsOf(client) };
     } catch (error) {
       if (error instanceof HttpError) return { id, error: error.code, message: error.message };

@@ -1,4 +1,4 @@
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { hexlify } from "ethers";
 import { ACTIVITY_PATH } from "../../../../protocol/api/activity";
 import { encodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
@@ -26,6 +26,20 @@ export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequen
   return state;
 }
 
+/** Returns a function that adds a GET route, whose result or error is sent once the state that it read is durable. */
+function durableGet(api: FastifyInstance, sequencer: Pick<Sequencer, "state">) {
+  return (path: string, read: (request: FastifyRequest) => unknown): void => {
+    api.get(path, async (request) => {
+      const { state } = sequencer;
+      try {
+        return read(request);
+      } finally {
+        await state?.durable();
+      }
+    });
+  };
+}
+
 /** Reads one page of a list. If there are more results, `next` is the `after` value for the following page. */
 function pageOf(
   { after, limit }: Page,
@@ -38,20 +52,21 @@ function pageOf(
 
 /** Registers the routes that serve leaves, accounts, sessions and games from the sequencer's pending state. */
 export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "intake" | "state">): void {
+  const get = durableGet(api, sequencer);
   const leafAt = (index: number): Leaf => {
     const leaf = stateOf(sequencer).leaf(index);
     if (leaf === undefined) throw notFound("EMPTY_LEAF", `Leaf ${index} is empty.`);
     return leaf;
   };
 
-  api.get("/rollup/leaves/:index", async (request) => {
+  get("/rollup/leaves/:index", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     requireScope(sequencer.state, senderOf(request).id);
     const leaf = leafAt(index);
     return { ...(leafJson(index, leaf) as object), bytes: hexlify(encodeLeaf(leaf)) };
   });
 
-  api.get("/rollup/accounts/:index/nonce", async (request) => {
+  get("/rollup/accounts/:index/nonce", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const leaf = leafAt(index);
     if (leaf.kind !== "Account")
@@ -61,14 +76,14 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
     return { account: index, slot, nonce: sequencer.intake.nextNonce(counterOf(index, slot), current).toString() };
   });
 
-  api.get("/rollup/accounts/:index", async (request) => {
+  get("/rollup/accounts/:index", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const account = accountJson(stateOf(sequencer), index, PAGE);
     if (account === undefined) throw notFound("NOT_AN_ACCOUNT", `Leaf ${index} is not an account.`);
     return account;
   });
 
-  api.get("/rollup/sessions/:index", async (request) => {
+  get("/rollup/sessions/:index", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     requireScope(sequencer.state, senderOf(request).id);
     const session = sessionJson(stateOf(sequencer), index);
@@ -76,22 +91,22 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
     return session;
   });
 
-  api.get("/rollup/accounts/:index/sessions", async (request) => {
+  get("/rollup/accounts/:index/sessions", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const query = parseRequest(page, request.query);
     const { found, ...next } = pageOf(query, (part) => stateOf(sequencer).index.sessionsOf(index, part));
     return { sessions: found, ...next };
   });
 
-  api.get("/rollup/games", async () => ({
+  get("/rollup/games", () => ({
     games: stateOf(sequencer).index.games.map((index) => leafJson(index, leafAt(index))),
   }));
 
-  api.get(ACTIVITY_PATH, async ({ query }) =>
+  get(ACTIVITY_PATH, ({ query }) =>
     stateOf(sequencer).index.running.summary(new Set(parseRequest(activityQuery, query).exclude)),
   );
 
-  api.get("/rollup/markets", async (request) => {
+  get("/rollup/markets", (request) => {
     const { id } = parseRequest(marketsQuery, request.query);
     return {
       markets: stateOf(sequencer)
@@ -105,24 +120,25 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 
 /** Adds the routes that find leaves by owner, account, key and offered item. */
 function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">): void {
+  const get = durableGet(api, sequencer);
   const leafPage = (page: Page, read: (page: Page) => readonly number[]): object => {
     const { found, ...next } = pageOf(page, read);
     const { leaf } = stateOf(sequencer);
     return { leaves: found.map((index) => leafJson(index, leaf(index) as Leaf)), ...next };
   };
 
-  api.get("/rollup/accounts/:index/items", async (request) => {
+  get("/rollup/accounts/:index/items", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const query = parseRequest(page, request.query);
     return leafPage(query, (part) => stateOf(sequencer).index.itemsOf(index, part));
   });
 
-  api.get("/rollup/offers", async (request) => {
+  get("/rollup/offers", (request) => {
     const { id, ...query } = parseRequest(offersQuery, request.query);
     return leafPage(query, (part) => stateOf(sequencer).index.offersOf(id, part));
   });
 
-  api.get("/rollup/owners/:address", async (request) => {
+  get("/rollup/owners/:address", (request) => {
     const { address } = parseRequest(addressParams, request.params);
     const query = parseRequest(page, request.query);
     return {
@@ -131,18 +147,18 @@ function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">):
     };
   });
 
-  api.get("/rollup/owners/:address/exits", async (request) => {
+  get("/rollup/owners/:address/exits", (request) => {
     const { address } = parseRequest(addressParams, request.params);
     const query = parseRequest(page, request.query);
     return { owner: hexlify(address), ...leafPage(query, (part) => stateOf(sequencer).index.exitsOf(address, part)) };
   });
 
-  api.get("/rollup/owners/:address/accounts", async (request) => {
+  get("/rollup/owners/:address/accounts", (request) => {
     const { address } = parseRequest(addressParams, request.params);
     return { owner: hexlify(address), accounts: accountsJson(stateOf(sequencer), address) };
   });
 
-  api.get("/rollup/keys/:address", async (request) => {
+  get("/rollup/keys/:address", (request) => {
     const { address } = parseRequest(addressParams, request.params);
     const query = parseRequest(page, request.query);
     return {

@@ -111,10 +111,12 @@ export class WriteAheadLog implements SequencerLog {
   /** Resolves when all appended records are on disk. After a write failure, every call rejects. */
   durable(): Promise<void> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
-    if (this.buffer.length === 0) return this.queued ?? this.flushing ?? Promise.resolve();
+    // Check this first, so that a call between two flushes does not start a concurrent one.
+    if (this.queued !== undefined) return this.queued;
+    if (this.buffer.length === 0) return this.flushing ?? Promise.resolve();
     if (this.flushing === undefined) return this.flush();
     // Callers that arrive during a flush share the next one.
-    this.queued ??= this.flushing.then(() => {
+    this.queued = this.flushing.then(() => {
       this.queued = undefined;
       return this.flush();
     });

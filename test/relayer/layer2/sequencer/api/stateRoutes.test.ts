@@ -67,7 +67,8 @@ describe("what the sequencer shows of its state", () => {
     decoded = 0;
     api = fastify();
     registerErrorHandlers(api, { error: () => undefined });
-    stateRoutes(api, { state: { leaf, index }, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]);
+    const state = { leaf, index, durable: async () => undefined };
+    stateRoutes(api, { state, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]);
   });
   afterEach(() => api.close());
 
