@@ -1,5 +1,6 @@
 import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import { subscriberOf } from "../../../../runtime/http/clientIp";
 import type { Change } from "../execution/draft";
 import { WHOLE_CLOCK, gasMicros, segmentMicros } from "./costs";
 import { bucketsOf, type Quota } from "./quotas";
@@ -15,7 +16,7 @@ const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
 const ANONYMOUS = 0.025 * WHOLE_CLOCK;
 /** The number of tables that a client token may reserve without a stake. */
 const TABLES_PER_CLIENT = 3;
-/** The part of the `FREE` or `SPONSORED` capacity that all clients at one IP address may reserve together. */
+/** The part of the `FREE` or `SPONSORED` capacity that all clients at one IPv4 address or IPv6 /48 may reserve together. */
 const ADDRESS_SHARE = 1 / 4;
 /**
  * Reservations assume that each seat moves at least once in this interval, even at slower tables. This bounds the
@@ -86,7 +87,7 @@ export class Reservations {
     if (this.total + load > ALL) return undefined;
     const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
     const pool = isSponsored ? SPONSORED : FREE;
-    const address: Quota = [`address ${source}`, ADDRESS_SHARE * pool];
+    const address: Quota = [`address ${subscriberOf(source)}`, ADDRESS_SHARE * pool];
     const isPublic = this.total + load <= pool && fits(address);
     if (isPublic && client !== undefined && (this.clients.get(client) ?? 0) < TABLES_PER_CLIENT) {
       if (fits([client, ANONYMOUS])) return { load, parties: [client, address[0]], client };

@@ -3,6 +3,7 @@ import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimi
 import { WAITING, type SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import type { Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { Reservations, type Applicant } from "../../../../../relayer/layer2/sequencer/quotas/reservations";
+import { clientIp } from "../../../../../runtime/http/clientIp";
 import { gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
 const RATES = { ...WORK_RATES, segmentMicros: 8_000n };
@@ -50,6 +51,11 @@ describe("reservations", () => {
       return offer !== undefined && (reservations.book(i, offer), true);
     });
     expect([booked.indexOf(false), fill({ source: "school", isSponsored: true })]).to.deep.equal([40, 0]);
+  });
+
+  it("end at a quarter for a whole IPv6 /48", () => {
+    const booked = [1, 2, 3, 4].map((network) => fill({ source: clientIp(`2001:db8:1:${network}00::1`) }));
+    expect(booked).to.deep.equal([10, 10, 5, 0]);
   });
 
   it("count a slow table as one with turns of four minutes, so that its moves cannot all come at once", () => {
