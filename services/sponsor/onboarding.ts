@@ -7,6 +7,7 @@ import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { restorePoint } from "../../runtime/backup/restoreMarker";
 import { isRetriable } from "../../runtime/errors";
+import { ClientCounter } from "../../runtime/http/clientLimits";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
@@ -25,6 +26,8 @@ const ACCOUNT_FUNDS = GWEI;
 const ATTEMPTS = 3;
 /** Maximum number of onboarding requests that may wait in the queue. */
 const MAX_WAITING = 100;
+/** The smallest percentage of the queue that one IP address may fill, which is enough for a school class. */
+const MIN_QUEUE_PERCENT = 40;
 /** Interval at which the sponsor's layer 2 balance is read while it is sufficient. */
 const PURSE_MS = 30_000;
 /**
@@ -36,6 +39,15 @@ const SIGNER_PAUSE_MS = 3_000;
 const signerUnavailable = (): HttpError =>
   new HttpError(503, "BUSY", "The sponsor cannot sign transfers at the moment. Try again later.");
 
+const queueFull = (): HttpError => new HttpError(503, "BUSY", "Too many players are waiting. Try again later.");
+
+const tokenUsed = (): HttpError =>
+  new HttpError(
+    401,
+    "TOKEN_USED",
+    "A client token buys one account and one gift. Get another token from /tokens/challenge.",
+  );
+
 type Balance = LeafNamed<"Balance">;
 
 /** A transfer from the purse. `amount` is what the player receives, and `charge` is what the budget records, in wei. */
@@ -46,6 +58,10 @@ interface Grant {
   /** Returns false if a player with this balance needs nothing. Throws if the player is not eligible. */
   isNeeded(held: Balance | undefined): Promise<boolean>;
 }
+
+/** Returns what a transfer uses a client token for. A gift to a player without a balance also opens an account. */
+const purposesOf = ({ purpose }: Grant, held: Balance | undefined): Grant["purpose"][] =>
+  held === undefined ? ["accounts", purpose] : [purpose];
 
 /**
  * Prepares layer 2 for new players. It lists the site's games there, keeps the sponsor's layer 2 balance (the purse)
@@ -59,6 +75,10 @@ export class Onboarding {
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private waiting = 0;
+  /** Counts the unanswered requests of each IPv4 address or IPv6 /48. */
+  private readonly pending: ClientCounter;
+  /** The transfer that is in progress, or the most recent one. */
+  private lastTransfer: Promise<string | undefined> | undefined;
   private restored: Promise<bigint | undefined> | undefined;
   /** The monotonic time until which transfers are rejected because the remote signer has failed. */
   private pausedUntil = -Infinity;
@@ -73,7 +93,9 @@ export class Onboarding {
     private readonly signer: L2Signer,
     chainId: bigint,
   ) {
-    const { dailyGifts, games } = deps.config;
+    const { dailyGifts, games, ipPercent } = deps.config;
+    const share = (MAX_WAITING * Math.max(MIN_QUEUE_PERCENT, ipPercent)) / 100;
+    this.pending = new ClientCounter({ perClient: share, perAddress: share });
     this.hasGifts = isTestChain(chainId);
     this.fullPurse = ACCOUNT_FUNDS + (this.hasGifts ? dailyGifts : 0n);
     this.unlisted = new Set(games);
@@ -188,26 +210,57 @@ export class Onboarding {
 
   /** Sends a transfer, and returns true. Returns false if the player does not need it. */
   private async grant(owner: string, client: Requester, grant: Grant): Promise<boolean> {
-    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "Too many players are waiting. Try again later.");
+    const release = this.pending.acquire({ id: client.id, address: shareOf(client) });
+    if (release === undefined) throw queueFull();
+    try {
+      // A used token enters the queue only if it can still buy this transfer.
+      if ((await this.boughtWith(client)).length > 0) {
+        // The request may be a repeat of the one whose transfer is in progress.
+        await this.lastTransfer?.catch(() => undefined);
+        if (!(await this.qualifies(await this.richest(owner), client, grant))) return false;
+      }
+      return await this.grantInTurn(owner, client, grant);
+    } catch (error) {
+      throw error instanceof SdkError
+        ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.")
+        : error;
+    } finally {
+      release();
+    }
+  }
+
+  /** Waits in the queue, and then sends the transfer if the player still needs it. */
+  private async grantInTurn(owner: string, client: Requester, grant: Grant): Promise<boolean> {
+    if (this.waiting >= MAX_WAITING) throw queueFull();
     this.waiting++;
     const sending = this.mutex.runExclusive(async () => {
       for (let attempt = 1; ; attempt++) {
         const held = await this.richest(owner);
-        if (!(await grant.isNeeded(held))) return false;
-        await this.deps.budget.demand(grant.purpose, shareOf(client), grant.charge);
-        const rejection = await this.transfer(owner, held, client, grant);
+        if (!(await this.qualifies(held, client, grant))) return false;
+        this.lastTransfer = this.transfer(owner, held, client, grant);
+        const rejection = await this.lastTransfer;
         if (rejection === undefined) return true;
         if (attempt === ATTEMPTS || (rejection !== "NONCE_USED" && rejection !== "FORGED"))
           throw new HttpError(503, "BUSY", `The sequencer rejected the transfer: ${rejection}`);
       }
     });
-    return sending
-      .catch((error: unknown) => {
-        throw error instanceof SdkError
-          ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.")
-          : error;
-      })
-      .finally(() => this.waiting--);
+    return sending.finally(() => this.waiting--);
+  }
+
+  /** Returns false if the player needs no transfer. Throws if the budget or the client token does not cover it. */
+  private async qualifies(held: Balance | undefined, client: Requester, grant: Grant): Promise<boolean> {
+    if (!(await grant.isNeeded(held))) return false;
+    await this.deps.budget.demand(grant.purpose, shareOf(client), grant.charge);
+    const bought = await this.boughtWith(client);
+    if (purposesOf(grant, held).some((purpose) => bought.includes(purpose))) throw tokenUsed();
+    return true;
+  }
+
+  /** Returns what a client token has bought so far. Only `useToken` checks this atomically. */
+  private async boughtWith({ id }: Requester): Promise<string[]> {
+    const { db, clock } = this.deps;
+    const rows = db.selectFrom("sponsor_tokens").select("purpose").where("subject", "=", id);
+    return (await rows.where("until", ">=", BigInt(clock.now())).execute()).map(({ purpose }) => purpose);
   }
 
   /** Signs and submits a transfer. Returns the error code if the sequencer rejects it. */
@@ -230,7 +283,7 @@ export class Onboarding {
     );
     // A transfer from another process has either arrived by now, or competes with this one for the same nonce.
     if ((await this.richest(owner))?.amount !== held?.amount) return "NONCE_USED";
-    const release = await this.useToken(client, held === undefined ? ["accounts", purpose] : [purpose]);
+    const release = await this.useToken(client, purposesOf(grant, held));
     const rejection = await this.submit(signed, shareOf(client), grant);
     if (rejection !== undefined) await release();
     return rejection;
@@ -272,11 +325,7 @@ export class Onboarding {
     };
     if (added.length === wanted.length) return release;
     await release();
-    throw new HttpError(
-      401,
-      "TOKEN_USED",
-      "A client token buys one account and one gift. Get another token from /tokens/challenge.",
-    );
+    throw tokenUsed();
   }
 
   /**

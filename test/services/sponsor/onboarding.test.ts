@@ -4,6 +4,7 @@ import type { HttpError } from "../../../runtime/http/httpError";
 import type { Key } from "../../../runtime/signers/openKey";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
+import { ASSET } from "../../../sdk/layer2/rollupClient";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { SdkError } from "../../../sdk/errors";
 import { Budget } from "../../../services/sponsor/budget";
@@ -62,6 +63,33 @@ describe("The sponsor's guests", () => {
       expect(await outcomeOf(one.fund(bob, own))).to.equal("TOKEN_USED");
       expect([await amountsOf(scene, ada), await amountsOf(scene, bob)]).to.deep.equal([[config.gift + 1n], [1n]]);
     }));
+
+  it("cost no signature and no place in the queue with a used token", () =>
+    funded(async (scene) => {
+      const remote = await startRemoteSigner(walletOf(0));
+      const [[onboarding], used] = [await twoProcesses(scene, 97n, {}, remote.key), ["a", "b", "c"].map(client)];
+      for (const each of used) await onboarding.open(newPlayer(), each);
+      const before = remote.requests;
+      const flood = used.flatMap((each) =>
+        Array.from({ length: 34 }, (_, i) => outcomeOf(onboarding[i % 2 ? "open" : "fund"](newPlayer(), each))),
+      );
+      const honest = outcomeOf(onboarding.open(newPlayer(), client("d")));
+      const codes = await Promise.all([...flood, honest]).finally(remote.stop);
+      expect([[...new Set(codes)], remote.requests - before]).to.deep.equal([["TOKEN_USED", undefined], 1]);
+    }));
+
+  it("fill only their address's share of the queue", async () => {
+    const api = { accountsOf: async () => [{ balances: [{ asset: ASSET.BNB }] }] } as unknown as SequencerApi;
+    for (const [ipPercent, share] of [
+      [20, 40],
+      [100, 100],
+    ]) {
+      const [onboarding] = await twoProcesses({ api }, 97n, { ipPercent });
+      const asked = Array.from({ length: 100 }, () => outcomeOf(onboarding.open(newPlayer(), client())));
+      expect((await Promise.all(asked)).filter((code) => code === undefined).length).to.equal(share);
+      await onboarding.open(newPlayer(), client());
+    }
+  });
 
   it("are turned away at once while the remote signer fails, and keep their tokens", () =>
     funded(async (scene) => {
