@@ -24,6 +24,11 @@ const FORCE_GAS = 120_000n;
 const AT_ONCE = 8;
 /** Time after which a transaction that was queued, or that the sponsor could not afford, is checked again. */
 const AGAIN_MS = 60_000;
+/**
+ * Maximum number of times that a transaction is submitted to the sequencer before it is forced. It is small because all
+ * submissions count against the sponsor's own limits at the sequencer.
+ */
+const SUBMISSIONS = 4;
 /** Time for which the L1 queue's price and the pause of moves are cached, so that requests cause no chain reads. */
 const CACHE_MS = 10_000;
 /** Limits on running a game's rules for a request, as a rate per second and a burst size. */
@@ -92,7 +97,7 @@ export class Forces {
    * Throws BAD_REQUEST, NOT_APPLICABLE, FORCE_ALREADY_PENDING, SPONSOR_BALANCE_LOW, BUDGET_SPENT or RATE_LIMITED.
    */
   async request(signed: string, signal: AbortSignal): Promise<void> {
-    const { db, sequencer } = this.deps;
+    const { db } = this.deps;
     const simulate = (text: string, admits?: (atRisk: AtRisk) => boolean) =>
       readForRequest(this.deps, (node, limited) => this.simulate(parse(text), node, limited, admits), signal);
     const { subject } = parse(signed);
@@ -116,7 +121,21 @@ export class Forces {
     if (row !== undefined) await this.forget(row);
     await this.mutex.runExclusive(() => this.accept(subject, signed, atRisk, signal));
     // Also submit it normally, because an honest sequencer executes it at no cost.
-    sequencer.submit([getBytes(signed)]).catch(() => undefined);
+    this.submit(signed, signal).catch(() => undefined);
+  }
+
+  /**
+   * Submits a transaction to the sequencer, and retries during the wait so that a brief rejection costs no gas. No
+   * response cancels or delays the forcing, because a censoring sequencer could give any response.
+   */
+  private async submit(signed: string, signal: AbortSignal): Promise<void> {
+    const { sequencer, config, clock } = this.deps;
+    for (let attempt = 0; attempt < SUBMISSIONS; attempt++) {
+      if (attempt > 0) await clock.sleep((1_000 * config.forceAfterSeconds) / SUBMISSIONS, signal);
+      if (signal.aborted) return;
+      const result = (await sequencer.submit([getBytes(signed)]).catch(() => undefined))?.[0];
+      if (result !== undefined && ("status" in result || result.error === "NONCE_USED")) return;
+    }
   }
 
   /** Counts a run of a game's rules. Tables with the site's full wager share no limit with any other table. */

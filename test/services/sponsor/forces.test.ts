@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { hexlify } from "ethers";
 import { encodeSigned } from "../../../protocol/layer2/transactions/transactions";
@@ -32,6 +33,35 @@ describe("The sponsor's forced transactions", () => {
     } as unknown as SponsorDeps);
     for (now of [0, 59_999, 60_000]) await forces.step(new AbortController().signal);
     expect([keys, spent]).to.deep.equal([[keys[0], keys[0]], 7n]);
+  });
+
+  it("go to the sequencer again until it accepts them, and stay due whatever it answers", async () => {
+    const limited = { error: "RATE_LIMITED" };
+    const transaction = { kind: "SessionMove", session: 1, player: 0, move: new Uint8Array() } as const;
+    const signed = hexlify(encodeSigned({ transaction, signature: new Uint8Array(64) }));
+    /** Returns the simulated times of the submissions. A missing answer is a failed request. */
+    const submissions = async (...answers: (object | undefined)[]): Promise<number[]> => {
+      const [db, times] = [await openTables(openSqlite(":memory:")), [] as number[]];
+      let now = 0;
+      const clock = { now: () => now, monotonic: () => now, sleep: async (ms: number) => (now += ms) };
+      const config = { ...sponsorSettings.parse({}), stake: GWEI };
+      const submit = async () => {
+        const answer = answers[times.push(now) - 1];
+        if (answer === undefined) throw new Error("The sequencer is unavailable.");
+        return [answer];
+      };
+      await new Forces({
+        ...{ db, clock, config, budget: new Budget(db, config, clock), sequencer: { submit } },
+        runner: { between: async () => ({ result: { value: GWEI, client: "a" } }) },
+        account: { view: async () => 0n, costOf: async () => GWEI, spare: async () => GWEI },
+      } as unknown as SponsorDeps).request(signed, new AbortController().signal);
+      await setImmediate();
+      expect(await db.selectFrom("sponsor_forces").select("due_at").execute()).to.deep.equal([{ due_at: 60_000n }]);
+      return times;
+    };
+    expect(await submissions(limited, undefined, { status: "executed" })).to.deep.equal([0, 15_000, 30_000]);
+    expect(await submissions(limited, limited, limited, limited)).to.deep.equal([0, 15_000, 30_000, 45_000]);
+    expect(await submissions({ error: "NONCE_USED" })).to.deep.equal([0]);
   });
 });
 
