@@ -82,7 +82,7 @@ export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFo
     // A key that is limited to one game belongs to that game, which must not follow the player's other tables.
     if (!holder?.keys.some(({ address, expiry, gameId }) => address === signer && expiry > now() && gameId === 0n))
       throw new HttpError(400, "FORGED", "The signer is not one of this account's session keys for all games.");
-    await store.subscribe(holder.owner, given.subscription, now());
+    await store.subscribe({ owner: holder.owner, account: given.account }, given.subscription, now());
     return {};
   });
 

@@ -21,6 +21,8 @@ export interface Notification {
   /** Identifies the occasion. Each occasion is sent at most once, however many processes report it. */
   readonly occasion: string;
   readonly owner: string;
+  /** For a turn, the leaf index of the seat's account. Only the subscriptions for that account are notified. */
+  readonly account?: number;
   readonly message: PushMessage;
   /** Time for which a push service should keep the message while the device is offline. */
   readonly seconds: number;
@@ -45,10 +47,10 @@ export async function sendNotification(
   signal: AbortSignal,
 ): Promise<void> {
   const { store, clock, log } = deps;
-  const targets = await store.subscriptionsOf([notification.owner]);
+  const subscriptions = await store.subscriptionsOf(notification.owner, notification.account);
   const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;
-  if (targets.length === 0 || !(await store.claim(notification.occasion, forgetAt))) return;
-  const sending = targets.map(async (target) => {
+  if (subscriptions.length === 0 || !(await store.claim(notification.occasion, forgetAt))) return;
+  const sending = subscriptions.map(async ({ target }) => {
     // An endpoint is a secret, so only its host is logged.
     const host = URL.parse(target.endpoint)?.host;
     try {

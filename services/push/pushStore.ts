@@ -14,7 +14,14 @@ export const PUSH_LIMITS = {
 /** All times are Unix seconds. */
 export interface PushTables {
   push_keys: { id: bigint; public_key: string; private_key: string };
-  push_subscriptions: { endpoint: string; owner: string; p256dh: string; auth: string; expires_at: bigint };
+  push_subscriptions: {
+    endpoint: string;
+    owner: string;
+    account: bigint;
+    p256dh: string;
+    auth: string;
+    expires_at: bigint;
+  };
   /** The tables at which a subscriber sits, by leaf index. */
   push_tables: { leaf: bigint; has_wager: bigint; expires_at: bigint };
   /** The notifications that some process has sent. */
@@ -29,8 +36,8 @@ export const PUSH_SCHEMA: StoreSchema = {
       name: "1.0",
       statements: [
         "create table if not exists push_keys (id bigint primary key, public_key text not null, private_key text not null)",
-        `create table if not exists push_subscriptions (endpoint text primary key, owner text not null, p256dh text not null,
-           auth text not null, expires_at bigint not null)`,
+        `create table if not exists push_subscriptions (endpoint text primary key, owner text not null, account bigint not null,
+           p256dh text not null, auth text not null, expires_at bigint not null)`,
         "create index if not exists push_subscriptions_owner on push_subscriptions (owner, expires_at)",
         "create index if not exists push_subscriptions_expiry on push_subscriptions (expires_at)",
         "create table if not exists push_tables (leaf bigint primary key, has_wager bigint not null, expires_at bigint not null)",
@@ -45,6 +52,17 @@ export const PUSH_SCHEMA: StoreSchema = {
 export interface VapidKeys {
   readonly publicKey: string;
   readonly privateKey: string;
+}
+
+/** The player who authorized a subscription. */
+export interface Subscriber {
+  readonly owner: string;
+  /** Leaf index of the layer 2 account that the request named. */
+  readonly account: number;
+}
+
+export interface Subscription extends Subscriber {
+  readonly target: PushTarget;
 }
 
 /** The push service's database. Any number of processes may share it. Owners are lowercase addresses. */
@@ -68,8 +86,8 @@ export class PushStore {
   }
 
   /** Adds or renews a subscription, and deletes the owner's oldest ones beyond the limit. */
-  async subscribe(owner: string, { endpoint, keys }: PushTarget, now: number): Promise<void> {
-    const row = { owner, ...keys, expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
+  async subscribe({ owner, account }: Subscriber, { endpoint, keys }: PushTarget, now: number): Promise<void> {
+    const row = { owner, account: BigInt(account), ...keys, expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
     await this.db
       .insertInto("push_subscriptions")
       .values({ endpoint, ...row })
@@ -95,10 +113,18 @@ export class PushStore {
     await this.db.deleteFrom("push_subscriptions").where("endpoint", "=", endpoint).execute();
   }
 
-  async subscriptionsOf(owners: readonly string[]): Promise<PushTarget[]> {
-    if (owners.length === 0) return [];
-    const rows = await this.db.selectFrom("push_subscriptions").selectAll().where("owner", "in", owners).execute();
-    return rows.map(({ endpoint, p256dh, auth }) => ({ endpoint, keys: { p256dh, auth } }));
+  /**
+   * Returns an owner's subscriptions, or only those for one account. Always pass the account of a seat, because anyone
+   * can give the owner another account, with all its seats, through `ChangeOwner`.
+   */
+  async subscriptionsOf(owner: string, account?: number): Promise<Subscription[]> {
+    const all = this.db.selectFrom("push_subscriptions").selectAll().where("owner", "=", owner);
+    const rows = await (account === undefined ? all : all.where("account", "=", BigInt(account))).execute();
+    return rows.map((row) => ({
+      owner,
+      account: Number(row.account),
+      target: { endpoint: row.endpoint, keys: { p256dh: row.p256dh, auth: row.auth } },
+    }));
   }
 
   async watch(leaf: number, hasWager: boolean, expiresAt: number): Promise<void> {

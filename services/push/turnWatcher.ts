@@ -46,7 +46,10 @@ export class TurnWatcher {
   async watch(session: L2Session | undefined): Promise<void> {
     const { store, clock } = this.deps;
     if (session === undefined) return;
-    if ((await store.subscriptionsOf(session.players.map(({ owner }) => owner))).length === 0) return;
+    const accounts = new Set<number>();
+    for (const { owner, account } of session.players)
+      if ((await store.subscriptionsOf(owner, account)).length > 0) accounts.add(account);
+    if (accounts.size === 0) return;
     // Outages stop the game clocks, so a game can outlast its nominal life.
     const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds;
     await store.watch(session.index, session.stake > 0n, expiresAt);
@@ -101,12 +104,13 @@ export class TurnWatcher {
     const [turn, id] = [await rules.turn(hexToBytes(session.state)), tableName(session)];
     const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);
     const seconds = Math.max(0, Math.min(session.moveSeconds, remaining));
-    for (const { player, owner, nonce } of session.players) {
+    for (const { player, owner, account, nonce } of session.players) {
       // While anyone may move, a player who already has is notified too. That must not suppress their next own turn.
       if (turn === ANYONE || turn === BigInt(player))
         notify({
           occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`,
           owner,
+          account,
           message: { kind: "move", id },
           seconds,
         });

@@ -27,6 +27,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const NOW = 1_800_000_000;
 const [ADA, BOB] = [`0x${"a".repeat(40)}`, `0x${"b".repeat(40)}`];
+const AS_ADA = { owner: ADA, account: 1 };
+const AS_BOB = { owner: BOB, account: 2 };
 const GAME_LEAF = {
   index: 3,
   kind: "Game",
@@ -74,6 +76,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     let engine: SqlEngine<PushTables>;
     let store: PushStore;
     let elapsedMs: number;
+    const targetsOf = async (owner: string) => (await store.subscriptionsOf(owner)).map(({ target }) => target);
     const clock = { now: () => 1_000 * NOW, monotonic: () => elapsedMs };
 
     before(async () => {
@@ -131,11 +134,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         };
         for (const [code, requests] of Object.entries(refused))
           for (const request of requests) expect(await post("subscribe", request)).to.equal(code);
-        expect(await store.subscriptionsOf([ADA])).to.deep.equal([]);
+        expect(await targetsOf(ADA)).to.deep.equal([]);
         expect(await post("subscribe", signed(target))).to.equal("OK");
-        expect(await store.subscriptionsOf([ADA])).to.deep.equal([target]);
+        expect(await targetsOf(ADA)).to.deep.equal([target]);
         expect(await post("unsubscribe", { endpoint: target.endpoint })).to.equal("OK");
-        expect(await store.subscriptionsOf([ADA])).to.deep.equal([]);
+        expect(await targetsOf(ADA)).to.deep.equal([]);
       });
 
       it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
@@ -143,11 +146,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           new PushDevice().target,
           ...Array.from({ length: 6 }, () => new PushDevice().target),
         ];
-        for (const [at, target] of [...earlier, last].entries()) await store.subscribe(ADA, target, NOW + at);
-        expect(await store.subscriptionsOf([ADA])).to.have.deep.members([...earlier.slice(2), last]);
-        await store.subscribe(BOB, last, NOW + 10);
+        for (const [at, target] of [...earlier, last].entries()) await store.subscribe(AS_ADA, target, NOW + at);
+        expect(await targetsOf(ADA)).to.have.deep.members([...earlier.slice(2), last]);
+        await store.subscribe(AS_BOB, last, NOW + 10);
         await store.sweep(NOW + 9 + PUSH_LIMITS.subscriptionSeconds);
-        expect([await store.subscriptionsOf([ADA]), await store.subscriptionsOf([BOB])]).to.deep.equal([[], [last]]);
+        expect([await targetsOf(ADA), await targetsOf(BOB)]).to.deep.equal([[], [last]]);
       });
     });
 
@@ -160,19 +163,19 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       };
       let sent: { readonly url: string; readonly upload: Upload | undefined }[];
       beforeEach(() => (sent = []));
-      function send(status: number | Error, occasion = "1") {
+      function send(status: number | Error, occasion = "1", changes: Partial<Notification> = {}) {
         const request = async (url: URL, _signal: AbortSignal, upload?: Upload) => {
           sent.push({ url: url.href, upload });
           if (status instanceof Error) throw status;
           return { status, body: Readable.from([]) };
         };
         const deps = { store, subject: "https://play.example", clock, log, request };
-        return sendNotification(deps, { ...notification, occasion }, signal);
+        return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
 
       it("is encrypted for the device, signed by the site, and sent once by all processes [PUSH-3]", async () => {
         const device = new PushDevice();
-        await store.subscribe(ADA, device.target, NOW);
+        await store.subscribe(AS_ADA, device.target, NOW);
         await Promise.all([send(201), send(201)]);
         expect(sent.map(({ url }) => url)).to.deep.equal([device.target.endpoint]);
         const { headers = {}, body = Buffer.of() } = sent[0]?.upload ?? {};
@@ -188,6 +191,15 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(JSON.parse(Buffer.from(claims, "base64url").toString()).aud).to.equal("https://fcm.googleapis.com");
       });
 
+      it("of a turn is sent only if both the account and its owner subscribed", async () => {
+        await store.subscribe(AS_ADA, new PushDevice().target, NOW);
+        await send(201, "received account", { account: 9 });
+        await send(201, "former account", { account: 1, owner: BOB });
+        expect(sent).to.have.length(0);
+        await send(201, "own account", { account: 1 });
+        expect(sent).to.have.length(1);
+      });
+
       it("ends a subscription only if the push service says that it is gone", async () => {
         for (const [status, remaining] of [
           [500, 1],
@@ -196,17 +208,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           [404, 0],
           [410, 0],
         ] as const) {
-          await store.subscribe(BOB, new PushDevice().target, NOW);
-          await store.subscribe(ADA, { ...new PushDevice().target, endpoint: "https://web.push.apple.com/a" }, NOW);
+          await store.subscribe(AS_BOB, new PushDevice().target, NOW);
+          await store.subscribe(AS_ADA, { ...new PushDevice().target, endpoint: "https://web.push.apple.com/a" }, NOW);
           await send(status, `${status}`);
-          expect(await store.subscriptionsOf([ADA]), `${status}`).to.have.length(remaining);
+          expect(await targetsOf(ADA), `${status}`).to.have.length(remaining);
         }
       });
 
       it("is never sent to a stored endpoint that is not a vendor's [PUSH-1]", async () => {
-        await store.subscribe(ADA, { ...new PushDevice().target, endpoint: "https://evil.example/" }, NOW);
+        await store.subscribe(AS_ADA, { ...new PushDevice().target, endpoint: "https://evil.example/" }, NOW);
         await send(201);
-        expect([sent, await store.subscriptionsOf([ADA])]).to.deep.equal([[], []]);
+        expect([sent, await targetsOf(ADA)]).to.deep.equal([[], []]);
       });
     });
 
@@ -239,7 +251,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           player,
           owner,
           balance: 2,
-          account: 1,
+          account: player + 1,
           key: "0x",
           slot: 0,
           nonce: `${cells.length}`,
@@ -271,7 +283,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         });
         await turns.watch(await sessionAfter([]));
         expect(turns.topics.size, "tables without a subscriber").to.equal(0);
-        await store.subscribe(ADA, new PushDevice().target, NOW);
+        await store.subscribe(AS_ADA, new PushDevice().target, NOW);
         await turns.watch(await sessionAfter([]));
       });
 
@@ -313,6 +325,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           await stepAfter(PATIENCE_MS);
         }
         expect(occasions.size).to.equal(2);
+      });
+
+      it("is matched to subscribers by the account of each seat", async () => {
+        const session = (await sessionAfter([])) as L2Session;
+        await turns.watch({ ...session, index: 8, players: session.players.map((seat) => ({ ...seat, account: 9 })) });
+        expect(await store.watched(10)).to.deep.equal([7]);
+        current = session;
+        turns.changed(["table:7"]);
+        elapsedMs += PATIENCE_MS;
+        await turns.step();
+        expect(notified.map(({ account }) => account)).to.deep.equal([1]);
       });
 
       it("with a wager is never displaced by free tables", async () => {
