@@ -4,12 +4,18 @@ import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
 export const PUSH_LIMITS = {
-  perOwner: 5,
+  /** Number of subscriptions of one owner, and also of one account, whose owner can change any number of times. */
+  perSubscriber: 5,
+  /** Number of tables that are watched for one account. */
+  tablesPerAccount: 20,
   /** Number of subscriptions of all owners together. */
   total: 200_000,
   /** Lifetime of a subscription that is not renewed. The web app renews it at the start of each game. */
   subscriptionSeconds: 90 * 86_400,
 } as const;
+
+/** A wager has 128 bits, so it is stored as text. Padding it to this length makes it sort as a number. */
+const WAGER_DIGITS = 39;
 
 /** All times are Unix seconds. */
 export interface PushTables {
@@ -22,8 +28,8 @@ export interface PushTables {
     auth: string;
     expires_at: bigint;
   };
-  /** The tables at which a subscriber sits, by leaf index. */
-  push_tables: { leaf: bigint; has_wager: bigint; expires_at: bigint };
+  /** The tables at which a subscriber sits, with one row for each subscribed account at the table. */
+  push_tables: { leaf: bigint; account: bigint; is_running: bigint; wager: string; expires_at: bigint };
   /** The notifications that some process has sent. */
   push_sent: { id: string; expires_at: bigint };
 }
@@ -40,7 +46,10 @@ export const PUSH_SCHEMA: StoreSchema = {
            p256dh text not null, auth text not null, expires_at bigint not null)`,
         "create index if not exists push_subscriptions_owner on push_subscriptions (owner, expires_at)",
         "create index if not exists push_subscriptions_expiry on push_subscriptions (expires_at)",
-        "create table if not exists push_tables (leaf bigint primary key, has_wager bigint not null, expires_at bigint not null)",
+        "create index if not exists push_subscriptions_account on push_subscriptions (account, expires_at)",
+        `create table if not exists push_tables (leaf bigint not null, account bigint not null, is_running bigint not null,
+           wager text not null, expires_at bigint not null, primary key (leaf, account))`,
+        "create index if not exists push_tables_account on push_tables (account)",
         "create table if not exists push_sent (id text primary key, expires_at bigint not null)",
         "create index if not exists push_sent_expiry on push_sent (expires_at)",
       ],
@@ -65,6 +74,13 @@ export interface Subscription extends Subscriber {
   readonly target: PushTarget;
 }
 
+interface WatchedTable {
+  readonly leaf: number;
+  readonly isRunning: boolean;
+  readonly wager: bigint;
+  readonly expiresAt: number;
+}
+
 /** The push service's database. Any number of processes may share it. Owners are lowercase addresses. */
 export class PushStore {
   private constructor(
@@ -85,7 +101,7 @@ export class PushStore {
     return new PushStore(db, await stored.executeTakeFirstOrThrow());
   }
 
-  /** Adds or renews a subscription, and deletes the owner's oldest ones beyond the limit. */
+  /** Adds or renews a subscription, and deletes the account's and the owner's oldest ones beyond the limit. */
   async subscribe({ owner, account }: Subscriber, { endpoint, keys }: PushTarget, now: number): Promise<void> {
     const row = { owner, account: BigInt(account), ...keys, expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
     await this.db
@@ -93,20 +109,15 @@ export class PushStore {
       .values({ endpoint, ...row })
       .onConflict((conflict) => conflict.column("endpoint").doUpdateSet(row))
       .execute();
-    const others = (query: Kysely<PushTables>) =>
-      query
-        .selectFrom("push_subscriptions")
-        .select("endpoint")
-        .where("owner", "=", owner)
-        .where("endpoint", "!=", endpoint);
-    const newest = others(this.db)
-      .orderBy("expires_at", "desc")
-      .limit(PUSH_LIMITS.perOwner - 1);
-    await this.db
-      .deleteFrom("push_subscriptions")
-      .where("endpoint", "in", others(this.db))
-      .where("endpoint", "not in", newest)
-      .execute();
+    const rest = this.db.selectFrom("push_subscriptions").select("endpoint").where("endpoint", "!=", endpoint);
+    for (const others of [rest.where("account", "=", row.account), rest.where("owner", "=", owner)]) {
+      const newest = others.orderBy("expires_at", "desc").limit(PUSH_LIMITS.perSubscriber - 1);
+      await this.db
+        .deleteFrom("push_subscriptions")
+        .where("endpoint", "in", others)
+        .where("endpoint", "not in", newest)
+        .execute();
+    }
   }
 
   async unsubscribe(endpoint: string): Promise<void> {
@@ -127,12 +138,36 @@ export class PushStore {
     }));
   }
 
-  async watch(leaf: number, hasWager: boolean, expiresAt: number): Promise<void> {
-    const row = { has_wager: BigInt(hasWager), expires_at: BigInt(expiresAt) };
+  /**
+   * Watches a table for an account, and drops the account's tables of the lowest priority beyond the limit. Each account
+   * has its own row, so that a player cannot end an opponent's notifications by exceeding the limit.
+   */
+  async watch(account: number, { leaf, isRunning, wager, expiresAt }: WatchedTable): Promise<void> {
+    const row = {
+      is_running: BigInt(isRunning),
+      wager: `${wager}`.padStart(WAGER_DIGITS, "0"),
+      expires_at: BigInt(expiresAt),
+    };
     await this.db
       .insertInto("push_tables")
-      .values({ leaf: BigInt(leaf), ...row })
-      .onConflict((conflict) => conflict.column("leaf").doUpdateSet(row))
+      .values({ leaf: BigInt(leaf), account: BigInt(account), ...row })
+      .onConflict((conflict) => conflict.columns(["leaf", "account"]).doUpdateSet(row))
+      .execute();
+    const kept = this.tablesByPriority().where("account", "=", BigInt(account)).limit(PUSH_LIMITS.tablesPerAccount);
+    await this.db
+      .deleteFrom("push_tables")
+      .where("account", "=", BigInt(account))
+      .where("leaf", "not in", kept)
+      .execute();
+  }
+
+  /** Raises the priority of a table that has started since it was first watched. */
+  async markRunning(leaf: number): Promise<void> {
+    await this.db
+      .updateTable("push_tables")
+      .set({ is_running: 1n })
+      .where("leaf", "=", BigInt(leaf))
+      .where("is_running", "=", 0n)
       .execute();
   }
 
@@ -140,10 +175,20 @@ export class PushStore {
     await this.db.deleteFrom("push_tables").where("leaf", "=", BigInt(leaf)).execute();
   }
 
-  /** Returns the leaf indexes of up to `limit` watched tables. Those with a wager come first, as free ones cost nothing. */
+  /** Returns the leaf indexes of up to `limit` watched tables, in order of priority. */
   async watched(limit: number): Promise<number[]> {
-    const tables = this.db.selectFrom("push_tables").select("leaf").orderBy("has_wager", "desc").orderBy("expires_at");
-    return (await tables.limit(limit).execute()).map(({ leaf }) => Number(leaf));
+    return (await this.tablesByPriority().limit(limit).execute()).map(({ leaf }) => Number(leaf));
+  }
+
+  /** Running tables come first, and then larger wagers, because those cost an attacker the most. */
+  private tablesByPriority() {
+    return this.db
+      .selectFrom("push_tables")
+      .select("leaf")
+      .groupBy("leaf")
+      .orderBy(sql`max(is_running)`, "desc")
+      .orderBy(sql`max(wager)`, "desc")
+      .orderBy(sql`min(expires_at)`);
   }
 
   /** Records a notification as sent. Of all callers with the same `id`, it returns true to exactly one. */

@@ -52,7 +52,8 @@ export class TurnWatcher {
     if (accounts.size === 0) return;
     // Outages stop the game clocks, so a game can outlast its nominal life.
     const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds;
-    await store.watch(session.index, session.stake > 0n, expiresAt);
+    const table = { leaf: session.index, isRunning: session.phase === "running", wager: session.stake, expiresAt };
+    for (const account of accounts) await store.watch(account, table);
     await this.reload();
   }
 
@@ -100,6 +101,7 @@ export class TurnWatcher {
       this.topics.delete(`table:${index}`);
       return store.unwatch(index);
     }
+    await store.markRunning(index);
     if ((await sharesOf(rules, session.state, session.seats)) !== null) return;
     const [turn, id] = [await rules.turn(hexToBytes(session.state)), tableName(session)];
     const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);

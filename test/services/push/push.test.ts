@@ -141,6 +141,16 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await targetsOf(ADA)).to.deep.equal([]);
       });
 
+      it("are limited for an account whose owner changes, and for an owner with many accounts", async () => {
+        const owners = Array.from({ length: 7 }, (_, at) => `0x${at}`);
+        for (const [at, owner] of owners.entries()) {
+          await store.subscribe({ ...AS_ADA, owner }, new PushDevice().target, NOW + at);
+          await store.subscribe({ ...AS_BOB, account: 10 + at }, new PushDevice().target, NOW + at);
+        }
+        const targets = await Promise.all([...owners, BOB].map(targetsOf));
+        expect(targets.map(({ length }) => length)).to.deep.equal([0, 0, 1, 1, 1, 1, 1, 5]);
+      });
+
       it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
         const [last, ...earlier] = [
           new PushDevice().target,
@@ -338,8 +348,30 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(notified.map(({ account }) => account)).to.deep.equal([1]);
       });
 
+      it("ranks below running tables until it starts, and then by its wager", async () => {
+        const session = (await sessionAfter([])) as L2Session;
+        await turns.watch({ ...session, index: 8, stake: 10n ** 30n, phase: "waiting" });
+        await turns.watch({ ...session, index: 9, stake: 9n });
+        expect(await store.watched(10)).to.deep.equal([9, 7, 8]);
+        current = { ...session, index: 8 };
+        turns.changed(["table:8"]);
+        await stepAfter(PATIENCE_MS);
+        expect(await store.watched(10)).to.deep.equal([8, 9, 7]);
+      });
+
+      it("counts against the limit of each subscribed account separately", async () => {
+        const session = (await sessionAfter([])) as L2Session;
+        await store.subscribe(AS_BOB, new PushDevice().target, NOW);
+        await turns.watch(session);
+        for (let at = 0; at < PUSH_LIMITS.tablesPerAccount + 2; at++)
+          await turns.watch({ ...session, index: 100 + at, stake: 1n, players: session.players.slice(0, 1) });
+        expect(await store.watched(100))
+          .to.have.length(PUSH_LIMITS.tablesPerAccount + 1)
+          .and.include(7);
+      });
+
       it("with a wager is never displaced by free tables", async () => {
-        await store.watch(8, true, NOW + 1_000_000);
+        await store.watch(1, { leaf: 8, isRunning: true, wager: 1n, expiresAt: NOW + 1_000_000 });
         expect(await store.watched(1)).to.deep.equal([8]);
       });
     });
