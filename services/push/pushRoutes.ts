@@ -10,6 +10,7 @@ import type { Clock } from "../../runtime/ports";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { isPushEndpoint } from "./pushEndpoint";
+import type { Holder } from "./pushSender";
 import type { PushStore } from "./pushStore";
 import type { TurnWatcher } from "./turnWatcher";
 
@@ -45,12 +46,6 @@ const subscriptionRequest = z.object({
   signature: z.string().regex(/^0x[0-9a-f]{128}$/, "expected 64 bytes in hex"),
 });
 
-/** The parts of a layer 2 account that authorize a subscription. */
-interface Holder {
-  readonly owner: string;
-  readonly keys: readonly { readonly address: string; readonly expiry: bigint; readonly gameId: bigint }[];
-}
-
 interface RouteDeps {
   readonly store: PushStore;
   readonly turns: Pick<TurnWatcher, "watch">;
@@ -80,9 +75,16 @@ export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFo
     const signer = SIGNATURES.recover(hashMessage(subscriptionMessage(publicKey, given)), given.signature);
     const holder = await apiFor(client).account(given.account);
     // A key that is limited to one game belongs to that game, which must not follow the player's other tables.
-    if (!holder?.keys.some(({ address, expiry, gameId }) => address === signer && expiry > now() && gameId === 0n))
+    const key = holder?.keys.find(
+      ({ address, expiry, gameId }) => address === signer && expiry > now() && gameId === 0n,
+    );
+    if (holder === undefined || key === undefined)
       throw new HttpError(400, "FORGED", "The signer is not one of this account's session keys for all games.");
-    await store.subscribe({ owner: holder.owner, account: given.account }, given.subscription, now());
+    await store.subscribe(
+      { owner: holder.owner, account: given.account, signer: key.address },
+      given.subscription,
+      now(),
+    );
     return {};
   });
 

@@ -7,7 +7,7 @@ import { publicRequest, type HttpResponse, type Upload } from "../../runtime/htt
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { isPushEndpoint } from "./pushEndpoint";
-import type { PushStore } from "./pushStore";
+import type { PushStore, Subscriber } from "./pushStore";
 
 const TIMEOUT_MS = 10_000;
 /** Statuses with which a push service reports that a subscription has ended (RFC 8030, section 7.3). */
@@ -28,8 +28,15 @@ export interface Notification {
   readonly seconds: number;
 }
 
+/** The parts of a layer 2 account that authorize a subscription. */
+export interface Holder {
+  readonly owner: string;
+  readonly keys: readonly { readonly address: string; readonly expiry: bigint; readonly gameId: bigint }[];
+}
+
 export interface SenderDeps {
   readonly store: PushStore;
+  readonly api: { account(index: number): Promise<Holder | undefined> };
   /** The site's origin, which push services use to contact its operator. */
   readonly subject: string;
   readonly clock: Pick<Clock, "now">;
@@ -46,14 +53,19 @@ export async function sendNotification(
   notification: Notification,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, clock, log } = deps;
+  const { store, api, clock, log } = deps;
   const subscriptions = await store.subscriptionsOf(notification.owner, notification.account);
   const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;
   if (subscriptions.length === 0 || !(await store.claim(notification.occasion, forgetAt))) return;
-  const sending = subscriptions.map(async ({ target }) => {
+  const holders = new Map<number, Promise<Holder | undefined>>();
+  const sending = subscriptions.map(async (subscription) => {
+    const { account, target } = subscription;
     // An endpoint is a secret, so only its host is logged.
     const host = URL.parse(target.endpoint)?.host;
     try {
+      if (!holders.has(account)) holders.set(account, api.account(account));
+      // The subscription is not deleted, because the browser may just have renewed it with a new key.
+      if (!isStillAuthorized(subscription, await holders.get(account))) return;
       const status = isPushEndpoint(target.endpoint) ? await post(deps, target, notification, signal) : undefined;
       if (status === undefined || GONE.includes(status)) await store.unsubscribe(target.endpoint);
       else if (status >= 300) log.warn({ host, status }, "a push service rejected a notification");
@@ -62,6 +74,12 @@ export async function sendNotification(
     }
   });
   await Promise.all(sending);
+}
+
+/** Returns true if the account still has the subscriber's owner and key. An expired key stays in its slot, so it counts. */
+function isStillAuthorized({ owner, signer }: Subscriber, holder: Holder | undefined): boolean {
+  if (holder === undefined || holder.owner !== owner) return false;
+  return holder.keys.some(({ address, gameId }) => address === signer && gameId === 0n);
 }
 
 async function post(

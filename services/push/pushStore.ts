@@ -24,6 +24,7 @@ export interface PushTables {
     endpoint: string;
     owner: string;
     account: bigint;
+    signer: string;
     p256dh: string;
     auth: string;
     expires_at: bigint;
@@ -43,7 +44,7 @@ export const PUSH_SCHEMA: StoreSchema = {
       statements: [
         "create table if not exists push_keys (id bigint primary key, public_key text not null, private_key text not null)",
         `create table if not exists push_subscriptions (endpoint text primary key, owner text not null, account bigint not null,
-           p256dh text not null, auth text not null, expires_at bigint not null)`,
+           signer text not null, p256dh text not null, auth text not null, expires_at bigint not null)`,
         "create index if not exists push_subscriptions_owner on push_subscriptions (owner, expires_at)",
         "create index if not exists push_subscriptions_expiry on push_subscriptions (expires_at)",
         "create index if not exists push_subscriptions_account on push_subscriptions (account, expires_at)",
@@ -68,6 +69,8 @@ export interface Subscriber {
   readonly owner: string;
   /** Leaf index of the layer 2 account that the request named. */
   readonly account: number;
+  /** Address of the session key that signed the request. */
+  readonly signer: string;
 }
 
 export interface Subscription extends Subscriber {
@@ -102,8 +105,14 @@ export class PushStore {
   }
 
   /** Adds or renews a subscription, and deletes the account's and the owner's oldest ones beyond the limit. */
-  async subscribe({ owner, account }: Subscriber, { endpoint, keys }: PushTarget, now: number): Promise<void> {
-    const row = { owner, account: BigInt(account), ...keys, expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
+  async subscribe({ owner, account, signer }: Subscriber, { endpoint, keys }: PushTarget, now: number): Promise<void> {
+    const row = {
+      owner,
+      account: BigInt(account),
+      signer,
+      ...keys,
+      expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds),
+    };
     await this.db
       .insertInto("push_subscriptions")
       .values({ endpoint, ...row })
@@ -134,6 +143,7 @@ export class PushStore {
     return rows.map((row) => ({
       owner,
       account: Number(row.account),
+      signer: row.signer,
       target: { endpoint: row.endpoint, keys: { p256dh: row.p256dh, auth: row.auth } },
     }));
   }

@@ -71,9 +71,9 @@ export async function startPush(
     await migrate(invitations, INVITATIONS_SCHEMA);
     // Push services accept only an HTTPS origin as the contact.
     const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";
-    const notify = (notification: Notification): void =>
-      void sendNotification({ store, subject, clock, log, request }, notification, closing.signal).catch(onError);
     const api = new SequencerApi(config.sequencer, fetch);
+    const notify = (notification: Notification): void =>
+      void sendNotification({ store, api, subject, clock, log, request }, notification, closing.signal).catch(onError);
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
     const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
     closables.unshift({ name: "feed", close: async () => feed.close() });

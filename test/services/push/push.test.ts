@@ -2,7 +2,7 @@ import { createPublicKey, verify } from "node:crypto";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect } from "chai";
-import { Signature, Wallet, hexlify, type BaseWallet } from "ethers";
+import { Signature, Wallet, ZeroAddress, hexlify, type BaseWallet } from "ethers";
 import { generateVAPIDKeys } from "web-push";
 import { subscriptionMessage, type PushTarget } from "../../../protocol/api/push";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
@@ -17,7 +17,7 @@ import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { invitationCalls } from "../../../services/push/invitationCalls";
 import { isPushEndpoint } from "../../../services/push/pushEndpoint";
 import { addPushRoutes } from "../../../services/push/pushRoutes";
-import { sendNotification, type Notification } from "../../../services/push/pushSender";
+import { sendNotification, type Holder, type Notification } from "../../../services/push/pushSender";
 import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
 import { PATIENCE_MS, TurnWatcher } from "../../../services/push/turnWatcher";
 import { InvitationStore, type InvitationTables } from "../../../services/web/invitations/invitationStore";
@@ -27,8 +27,9 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const NOW = 1_800_000_000;
 const [ADA, BOB] = [`0x${"a".repeat(40)}`, `0x${"b".repeat(40)}`];
-const AS_ADA = { owner: ADA, account: 1 };
-const AS_BOB = { owner: BOB, account: 2 };
+const KEY = { address: `0x${"c".repeat(40)}`, expiry: BigInt(NOW + 1), gameId: 0n };
+const AS_ADA = { owner: ADA, account: 1, signer: KEY.address };
+const AS_BOB = { owner: BOB, account: 2, signer: KEY.address };
 const GAME_LEAF = {
   index: 3,
   kind: "Game",
@@ -136,7 +137,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           for (const request of requests) expect(await post("subscribe", request)).to.equal(code);
         expect(await targetsOf(ADA)).to.deep.equal([]);
         expect(await post("subscribe", signed(target))).to.equal("OK");
-        expect(await targetsOf(ADA)).to.deep.equal([target]);
+        expect(await store.subscriptionsOf(ADA)).to.deep.equal([
+          { ...AS_ADA, signer: key.address.toLowerCase(), target },
+        ]);
         expect(await post("unsubscribe", { endpoint: target.endpoint })).to.equal("OK");
         expect(await targetsOf(ADA)).to.deep.equal([]);
       });
@@ -172,14 +175,19 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         seconds: 50,
       };
       let sent: { readonly url: string; readonly upload: Upload | undefined }[];
-      beforeEach(() => (sent = []));
+      let holder: Holder | undefined | Error;
+      const api = { account: async () => (holder instanceof Error ? Promise.reject(holder) : holder) };
+      beforeEach(() => {
+        sent = [];
+        holder = { owner: ADA, keys: [KEY] };
+      });
       function send(status: number | Error, occasion = "1", changes: Partial<Notification> = {}) {
         const request = async (url: URL, _signal: AbortSignal, upload?: Upload) => {
           sent.push({ url: url.href, upload });
           if (status instanceof Error) throw status;
           return { status, body: Readable.from([]) };
         };
-        const deps = { store, subject: "https://play.example", clock, log, request };
+        const deps = { store, api, subject: "https://play.example", clock, log, request };
         return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
 
@@ -208,6 +216,23 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(sent).to.have.length(0);
         await send(201, "own account", { account: 1 });
         expect(sent).to.have.length(1);
+      });
+
+      it("is sent only while the account has the key that subscribed, even if it has expired [PUSH-2]", async () => {
+        await store.subscribe(AS_ADA, new PushDevice().target, NOW);
+        const accounts = {
+          revoked: { owner: ADA, keys: [{ ...KEY, address: ZeroAddress }] },
+          limited: { owner: ADA, keys: [{ ...KEY, gameId: 7n }] },
+          transferred: { owner: BOB, keys: [KEY] },
+          missing: undefined,
+          unreadable: new Error("the sequencer is down"),
+          expired: { owner: ADA, keys: [{ ...KEY, expiry: 1n }] },
+        };
+        for (const [name, account] of Object.entries(accounts)) {
+          holder = account;
+          await send(201, name);
+          expect(sent, name).to.have.length(name === "expired" ? 1 : 0);
+        }
       });
 
       it("ends a subscription only if the push service says that it is gone", async () => {
