@@ -1,3 +1,4 @@
+import { rejects } from "node:assert/strict";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -140,7 +141,7 @@ describe("The SDK's package", () => {
   it("writes no game over another, and none with a name that npm refuses", async () => {
     const command = join(folder, "node_modules/.bin/cos-gamenet");
     mkdirSync(join(folder, "taken"));
-    for (const name of ["taken", "My Game"]) await expect(run(folder, command, "create", name), name).to.be.rejected;
+    for (const name of ["taken", "My Game"]) await rejects(run(folder, command, "create", name), name);
     expect(readdirSync(join(folder, "taken"))).to.deep.equal([]);
   });
 });
