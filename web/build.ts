@@ -18,6 +18,8 @@ const [DRAFT = ""] = process.argv.slice(2);
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
 
+/** The frame of all pages, and the modules for which another page would otherwise load the home page's chunk. */
+const SHELL = /(src.(app.start|ui.parts|chain.Starting|account.PlayerLink|chain.games)|api.hostedGames)\.tsx?$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
@@ -29,7 +31,7 @@ const INBOX_SOURCES =
  */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
-  { name: "shell", test: /src.(app.start|ui.parts|chain.Starting|account.PlayerLink|chain.games)\.tsx?$/ },
+  { name: "shell", test: SHELL },
   { name: "home", test: /features.home./ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
