@@ -38,7 +38,7 @@ const BACKGROUND = [
  * relayers, which would use most of the CPU time of an idle network.
  */
 const WITHOUT_RELAYERS = [
-  ...["account", "boardIsolation", "boards", "eas", "files", "firstMinute", "friends", "hostileBoard"],
+  ...["account", "boardIsolation", "boards", "createdGame", "eas", "files", "firstMinute", "friends", "hostileBoard"],
   ...["hostileServer", "installedApp", "login", "names", "oneBalance", "opponents", "pages", "polls", "savings"],
   ...["starting", "trouble", "world", "worldFolder", "years/singlePlayer"],
 ].map((name) => `browser/${name}.test.ts`);

@@ -50,8 +50,12 @@ export function startCommand(folder: string, ...args: readonly string[]): Runnin
   return { process: child, said };
 }
 
-/** Packs the SDK as `npm run pack:sdk` does, and installs it. */
-export async function openStudio(): Promise<Studio> {
+let studio: Promise<Studio> | undefined;
+
+/** Packs the SDK as `npm run pack:sdk` does, and installs it. The tests of one process share the result. */
+export const openStudio = (): Promise<Studio> => (studio ??= createStudio());
+
+async function createStudio(): Promise<Studio> {
   const folder = temporaryFolder("studio-");
   const output = await run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts", folder);
   const tarball = output.trim().split("\n").at(-1) ?? "";
