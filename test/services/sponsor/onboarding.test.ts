@@ -4,7 +4,6 @@ import type { HttpError } from "../../../runtime/http/httpError";
 import type { Key } from "../../../runtime/signers/openKey";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
-import { ASSET } from "../../../sdk/layer2/rollupClient";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { SdkError } from "../../../sdk/errors";
 import { Budget } from "../../../services/sponsor/budget";
@@ -78,18 +77,20 @@ describe("The sponsor's guests", () => {
       expect([[...new Set(codes)], remote.requests - before]).to.deep.equal([["TOKEN_USED", undefined], 1]);
     }));
 
-  it("fill only their address's share of the queue", async () => {
-    const api = { accountsOf: async () => [{ balances: [{ asset: ASSET.BNB }] }] } as unknown as SequencerApi;
-    for (const [ipPercent, share] of [
-      [20, 40],
-      [100, 100],
-    ]) {
-      const [onboarding] = await twoProcesses({ api }, 97n, { ipPercent });
-      const asked = Array.from({ length: 100 }, () => outcomeOf(onboarding.open(newPlayer(), client())));
-      expect((await Promise.all(asked)).filter((code) => code === undefined).length).to.equal(share);
-      await onboarding.open(newPlayer(), client());
-    }
-  });
+  it("fill only their address's share of the queue", () =>
+    funded(async (scene) => {
+      // This player has an account, so the requests take places in the queue without using the budget.
+      const player = walletOf(0).address.toLowerCase();
+      for (const [ipPercent, share] of [
+        [20, 40],
+        [100, 100],
+      ]) {
+        const [onboarding] = await twoProcesses(scene, 97n, { ipPercent });
+        const asked = Array.from({ length: 100 }, () => outcomeOf(onboarding.open(player, client())));
+        expect((await Promise.all(asked)).filter((code) => code === undefined).length).to.equal(share);
+        await onboarding.open(player, client());
+      }
+    }));
 
   it("are turned away at once while the remote signer fails, and keep their tokens", () =>
     funded(async (scene) => {
