@@ -1,6 +1,6 @@
 import { clearSnapshots, reset, time } from "@nomicfoundation/hardhat-network-helpers";
 import hre from "hardhat";
-import type { RootHookObject } from "mocha";
+import type { Context, RootHookObject } from "mocha";
 
 // Loaded by each process of a parallel Hardhat run. Its files share one chain, in an order that changes from run to run.
 
@@ -27,5 +27,13 @@ export const mochaHooks: RootHookObject = {
     await time.increaseTo(
       (Math.floor((await time.latest()) / WEEK_SECONDS) + 1) * WEEK_SECONDS + START_IN_WEEK_SECONDS,
     );
+  },
+
+  /**
+   * Ends a file after a test that has timed out. That test is still running, and may block the tests after it. A worker
+   * reports only at the end of a file, so a series of timeouts would look like a run that hangs without a failure.
+   */
+  afterEach(this: Context) {
+    if (this.currentTest?.timedOut) throw new Error("A test timed out, so the rest of its file did not run.");
   },
 };

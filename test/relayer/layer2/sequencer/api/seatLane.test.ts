@@ -7,7 +7,7 @@ import { SEATS_PATH } from "../../../../../protocol/api/seats";
 import { MAX_MOVE_BYTES } from "../../../../../protocol/game/gameCall";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { MAX_SEAT_BYTES, seatSubject } from "../../../../../relayer/layer2/sequencer/api/seatLane";
-import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { stallLog } from "../../../../support/layer2/logFaults";
 import { balanceOf, until } from "../../../../support/layer2/sequencer";
 import { VENUE, walletOf } from "../../../../support/scenes/layer2Scene";
 import { withSeats, type SeatScene } from "../../../../support/scenes/seatScene";
@@ -43,30 +43,25 @@ describe("A move that is not in the log yet", () => {
         const { socket, received, ask } = await connect(seats, await seats.tokenOf(1));
         const move = await moveOf(seats, 0, Uint8Array.of(4));
         const before = sequencer.state?.leaf(index);
-        const { durable } = WriteAheadLog.prototype;
-        let resume = (): void => undefined;
-        const stall = new Promise<void>((resolve) => (resume = resolve));
-        WriteAheadLog.prototype.durable = function (this: WriteAheadLog) {
-          return stall.then(() => durable.call(this));
-        };
+        const isExecuted = (): boolean => !isDeepStrictEqual(sequencer.state?.leaf(index), before);
+        const stall = stallLog(sequencer, isExecuted);
         try {
           const moved = seats.send(SUBMIT, undefined, { transactions: [move] });
-          await until(() => !isDeepStrictEqual(sequencer.state?.leaf(index), before));
+          await until(isExecuted);
           const reads = Promise.all(["sessions", "leaves"].map((route) => seats.send(`/rollup/${route}/${index}`)));
           const subscribed = ask({ subscribe: { sessions: [index] } });
           await ask({ unsubscribe: { sessions: [] } });
           expect(received.filter((each) => "session" in each)).to.deep.equal([]);
           // The move and the three reads all wait for the log.
           await until(() => sequencer["inFlight"]["waiting"].size === 4);
-          if (isStored) resume();
+          if (isStored) stall.resume();
           else sequencer["interrupt"]();
           expect((await reads).map(({ status }) => status)).to.deep.equal(isStored ? [200, 200] : [503, 503]);
           expect(await subscribed).to.have.property(isStored ? "session" : "error");
-          resume();
+          stall.resume();
           await moved;
         } finally {
-          WriteAheadLog.prototype.durable = durable;
-          resume();
+          stall.resume();
           socket.close();
         }
       }),

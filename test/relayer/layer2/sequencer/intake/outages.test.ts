@@ -4,7 +4,7 @@ import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
 import { Reachability, STALL_MS } from "../../../../../relayer/layer2/sequencer/intake/outages";
 import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeouts";
 import { rejected } from "../../../../../relayer/layer2/sequencer/rejections";
-import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { stallLog } from "../../../../support/layer2/logFaults";
 import { retriableError } from "../../../../../runtime/errors";
 import { until, type StartOptions } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
@@ -125,21 +125,17 @@ describe("a table with turns of a minute", () => {
 
   it("is not timed out after the log has stalled for 64 seconds [SEQ-8]", async () => {
     await begin({ stallMs: STALL_MS });
-    const { durable } = WriteAheadLog.prototype;
-    let [resume, isWaiting] = [(): void => undefined, false];
-    const stall = new Promise<void>((resolve) => (resume = resolve));
-    WriteAheadLog.prototype.durable = function (this: WriteAheadLog) {
-      isWaiting = true;
-      return stall.then(() => durable.call(this));
-    };
+    const stall = stallLog(
+      scene.running.sequencer,
+      () => (scene.leaf(session) as { state: Uint8Array }).state[0] === 1,
+    );
     const moved = scene.move(0, session);
     try {
-      await until(() => isWaiting && (scene.leaf(session) as { state: Uint8Array }).state[0] === 1);
+      await until(() => stall.waiting > 0);
       await scene.pass(64);
       expect(scene.running.sequencer.probed(true)).to.equal("stalled");
     } finally {
-      WriteAheadLog.prototype.durable = durable;
-      resume();
+      stall.resume();
     }
     expect(await moved).to.equal("taken");
     await scene.posted();

@@ -11,7 +11,7 @@ import { STALL_MS } from "../../../../../relayer/layer2/sequencer/intake/outages
 import type { RoleReport } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
 import { encodeRecord } from "../../../../../relayer/layer2/sequencer/storage/logRecord";
 import { PostgresLogStore } from "../../../../../relayer/layer2/sequencer/storage/postgres/postgresLogStore";
-import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { failLog } from "../../../../support/layer2/logFaults";
 import { Store } from "../../../../../relayer/store/store";
 import { lastAttempt } from "../../../../../relayer/store/submitAttempt";
 import { RelayerError, failureCode, retriableError } from "../../../../../runtime/errors";
@@ -453,10 +453,9 @@ describe("sequencers that share a log", () => {
     const running = await launch(chain, newDirectory(), SLOW);
     started.push(running);
     await until(() => running.sequencer.progress.posted > 0n);
-    const { durable } = WriteAheadLog.prototype;
-    WriteAheadLog.prototype.durable = () => Promise.reject(new RelayerError("LOG_FAILED", "The disk is full."));
+    failLog(running.sequencer, new RelayerError("LOG_FAILED", "The disk is full."));
     const submit = () => running.sequencer.intake.submit(SOURCE, [payment(0n)]);
-    const status = await statusOf(submit()).finally(() => (WriteAheadLog.prototype.durable = durable));
+    const status = await statusOf(submit());
     expect([status, running.sequencer.state]).to.deep.equal([503, undefined]);
     expect(await statusOf(submit())).to.equal(503);
   });
