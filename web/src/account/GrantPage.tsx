@@ -46,7 +46,7 @@ function Grant({ user }: AccountProps) {
       },
       leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
       warning: t(
-        "Confirm only if this link came from a game client on your own device. The client can lose the entire spending limit.",
+        "Confirm only if this link came from a game client on your own device. The client can wager and lose your funds, up to the spending limit.",
       ),
     });
     const owner = { address, signer: () => l2Signer(user) };

@@ -26,7 +26,7 @@ export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { reado
   if (!isFast(settings)) return t("Protected: 1 hour per move. The game server cannot take your wager.");
   return BigInt(settings.stake) === 0n
     ? t("1 minute per move.")
-    : t("Fast: 1 minute per move. You trust the game server with this wager only.");
+    : t("Fast: 1 minute per move. A dishonest game server could take this wager.");
 }
 
 /** Returns a key that distinguishes these table settings from the other settings of the same game. */

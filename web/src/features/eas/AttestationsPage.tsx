@@ -51,7 +51,7 @@ function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, s
   if (!/^0x[0-9a-f]{40}$/.test(account))
     return { "kind=trace&depth=1": t("New lots"), "kind=notice": t("Public notices") };
   return {
-    [`subject=${account}`]: t("Handed to or about {account}", { account: accountText(account) }),
+    [`subject=${account}`]: t("Attestations about {account}, and lots handed to it", { account: accountText(account) }),
     [`writer=${account}`]: t("Attested by {account}", { account: accountText(account) }),
   };
 }

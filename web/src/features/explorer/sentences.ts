@@ -159,7 +159,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   PauseDue: "Too many signers were slashed, so the lanes must be paused",
   PauseDone: "The lanes were paused after slashing",
   DowntimeLimitExceeded: "{operator} missed {missed} liveness checks",
-  PeriodClosed: "Period {period} was closed",
+  PeriodClosed: "Validator reward period {period} was closed",
   ProposerElected: "{proposer} was elected as the proposer",
   CheckOpened: "A liveness check was opened",
   SignaturesAdded: "Signatures were added to a liveness check",

@@ -68,10 +68,13 @@ function meaningOf(proposal: Proposal): string {
     pending: t("Voting starts on {time}. Your voting power is the COS you have staked or delegated at that time.", {
       time,
     }),
-    active: t("Voting ends on {time}. If the outcome changes late, voting stays open for {answer} after the change.", {
-      time,
-      answer: durationText(rules.extensionSeconds),
-    }),
+    active: t(
+      "Voting ends on {time}. If the outcome changes late, voting stays open for up to {answer} after the change.",
+      {
+        time,
+        answer: durationText(rules.extensionSeconds),
+      },
+    ),
     succeeded: t("Anyone can queue this proposal until {time}.", { time }),
     queued:
       now < eta

@@ -146,7 +146,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
         ...{ title: t("Allow {name} to wager your funds", { name: localize(game.manifest).name }), to: origin },
         leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
         when: t("Until {time}.", { time: momentText(expiry) }),
-        warning: t("The game can lose up to this spending limit. It cannot access your other funds."),
+        warning: t("The game can wager and lose your funds up to this spending limit. It cannot access the rest."),
       });
     }
     const { proof, owner } = await prove(user, query);

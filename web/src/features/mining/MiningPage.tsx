@@ -74,7 +74,7 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
       </ActionForm>
       <Terms
         of={{
-          [t("Left to pay out today")]: amountText(campaign.stream, site.cos),
+          [t("Commission left to share today")]: amountText(campaign.stream, site.cos),
           [t("Today’s commission")]: amountText(campaign.points, site.cos),
           [t("Max reward per COS of commission")]: tokens(campaign.ceiling),
           [t("Max rewards per day")]: tokens(campaign.dailyIssue),

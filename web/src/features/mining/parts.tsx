@@ -13,7 +13,7 @@ export const DamagedLink = () => <Failure problem={t("This payment link is inval
 export const WashNote = () => (
   <p class="note">
     {t(
-      "A real purchase looks the same as a payment to yourself. Such wash trades dilute your share of the day’s rewards, and cost the operator and large lockers almost nothing. Your rewards may be worth less than the commission.",
+      "Anyone can earn rewards by paying themselves. Such wash trades dilute your share of the day’s rewards. They are almost free for the operator and accounts that lock many tokens, who get commission back. Your rewards may be worth less than the commission.",
     )}
   </p>
 );

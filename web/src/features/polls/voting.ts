@@ -48,9 +48,9 @@ const REJECTIONS: Sentences = {
   RATE_LIMITED: t("Too many requests. Wait a few seconds and try again."),
 };
 const KEEPER_FAILURES: Readonly<Record<string, string>> = {
-  NOT_FOUND: t("This site has no keeper to submit votes. Vote on another site, or ask the operator to run one."),
+  NOT_FOUND: t("This site does not relay anonymous votes. Vote on another site, or ask the operator to enable it."),
   PAY_TOO_LOW: t("Gas now costs more than this poll prepaid. Try again later."),
-  KEEPER_BALANCE_LOW: t("This site’s keeper cannot pay for gas. Contact the site’s operator."),
+  KEEPER_BALANCE_LOW: t("This site’s voting service cannot pay for gas. Contact the site’s operator."),
 };
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
@@ -63,9 +63,13 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
       if (REVERTS.includes(code)) throw new Reverted(code);
       const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
       if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
-      throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper is not responding. Try again later."), {
-        cause,
-      });
+      throw new UserFacingError(
+        NO_KEEPER,
+        failure ?? t("This site’s voting service is not responding. Try again later."),
+        {
+          cause,
+        },
+      );
     },
   );
 }
@@ -89,7 +93,7 @@ export async function takePart({ user, secret, work }: Voter, poll: Poll): Promi
   } catch (error) {
     if ((error as UserFacingError).code !== NO_KEEPER) throw error;
     const warning = t(
-      "No keeper is available, so you send this transaction yourself. The poll refunds your gas, but you may have to vote publicly.",
+      "This site cannot send this transaction for you, so you send it yourself. The poll refunds your gas, but you may have to vote publicly.",
     );
     await transact(user, { label: t("Join poll"), call: callOf(address, "0x"), terms: { warning } });
   }

@@ -80,7 +80,9 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
           <button class="primary" aria-busy={of !== undefined && !end} onClick={() => start(loadTrust())}>
             {label}
           </button>
-          {isStuck && <button onClick={() => start(NO_TRUST)}>{t("Restart from the server’s validators")}</button>}
+          {isStuck && (
+            <button onClick={() => start(NO_TRUST)}>{t("Trust the server’s validator set and retry")}</button>
+          )}
         </div>
         <div role="status">
           {end && (

@@ -25,7 +25,7 @@ const MAX_POLLS = 120;
  */
 const MARGIN_SECONDS = 3_600n;
 
-const TAKEN = t("Somebody has this name. Choose another.");
+const TAKEN = t("This name is taken. Choose another.");
 const REJECTIONS: Sentences = {
   NAME_TAKEN: TAKEN,
   HAS_NAME: t("You already have a name."),

@@ -67,7 +67,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
       ...(tip === 0n
         ? {
             warning: t(
-              "There is not enough left to tip a keeper, so execute this payment yourself within 14 days after it is due.",
+              "The savings account cannot cover the tip for automatic execution, so execute this payment yourself within 14 days after it is due.",
             ),
           }
         : {
@@ -102,7 +102,9 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
     return {
       label: t("Remove partner {partner}", { partner: shortHex(partner) }),
       call: moduleOf(site).call("schedule", [safe, { to: safe, value: 0n, data, tip: 0n }, 0, 0, 1]),
-      terms: { when: t("In 30 days. You then have 14 days to execute it here, starting with the lowest number.") },
+      terms: {
+        when: t("In 30 days. You then have 14 days to execute it here, starting with the lowest transaction number."),
+      },
     };
   });
 }

@@ -84,7 +84,7 @@ export async function plansFor(user: ConnectedAccount, shortfall: Shortfall): Pr
 const notFunded = (status: string, cause?: unknown): UserFacingError =>
   new UserFacingError(
     "NOT_FUNDED",
-    t("{status} Your action itself was not sent, so repeat it once you have the funds.", { status }),
+    t("{status} The transaction that needs these funds was not sent. Try it again once you have them.", { status }),
     { cause },
   );
 
@@ -115,7 +115,7 @@ const arrival = ({ address }: ConnectedAccount, token: Token, amount: bigint, pr
 
 /** Returns a plan that only waits, so that funds that are about to arrive are not moved a second time. */
 const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
-  terms: { title: t("Wait and {verb}", { verb }), when: t("Within a minute") },
+  terms: { title: t("Wait for funds and {verb}", { verb }), when: t("Within a minute") },
   run,
 });
 

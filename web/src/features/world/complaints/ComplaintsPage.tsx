@@ -71,7 +71,7 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
         <StatementField label={t("Your reason")} value={reason} />
         <Terms
           of={{
-            [t("Ruling")]: t("after {from}, within {to}", { from, to }),
+            [t("Ruling")]: t("{from} to {to} after filing", { from, to }),
             [t("If upheld")]: isAppeal
               ? t("the block is lifted or changed, and the fee is refunded")
               : t("the content is blocked, and the fee is refunded"),

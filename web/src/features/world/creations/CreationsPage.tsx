@@ -151,7 +151,11 @@ function Tile({
         </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
         {!isOwn && model === undefined && (
-          <p>{t("Sold on its parcel for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>
+          <p>
+            {t("Buy this ticket for {price} at the parcel that it unlocks.", {
+              price: amountText(BigInt(price), site.cos),
+            })}
+          </p>
         )}
         {!isOwn && model && left > 0n && (
           <ActionForm
