@@ -65,7 +65,7 @@ async function receiptOf({ sequencer }: Running, bytes: Uint8Array): Promise<Rec
 const statusOf = async (failing: Promise<unknown>): Promise<number> => (await errorOf(failing, HttpError)).status;
 const reportsOf = ({ events }: Running): RoleReport[] =>
   events.flatMap((event) => (event.kind === "role" ? [event.report] : []));
-const reasonsOf = ({ events }: Running): string[] =>
+const reasonsOf = ({ events }: Pick<Running, "events">): string[] =>
   events.flatMap((event) => (event.kind === "session_ended" ? [event.reason] : []));
 const hasFailed = ({ events }: Running, part: string): boolean =>
   events.some((event) => event.kind === "failed" && event.part === part);
@@ -90,18 +90,24 @@ describe("sequencers that share a log", () => {
 
   /** Starts a sequencer with its own clock for the lease, and its own view of layer 1, whose methods can fail. */
   async function node(options: StartOptions = {}) {
-    const [leaseClock, clock, outage] = [new PausableClock(), new PausableClock(), { isOn: false }];
+    const [leaseClock, clock, outage] = [
+      new PausableClock(),
+      new PausableClock(),
+      { isOn: false, followsHandover: false },
+    ];
     const failing = new Set<string | symbol>();
     const unavailable = () => Promise.reject(retriableError("no endpoint responds"));
+    const events = options.events ?? [];
+    const isOut = (): boolean => outage.isOn || (outage.followsHandover && reasonsOf({ events }).length > 0);
     const view = new Proxy(chain, {
       get(target, name) {
         const value: unknown = Reflect.get(target, name);
         if (typeof value !== "function") return value;
-        return failing.has(name) || (outage.isOn && name !== "prepare") ? unavailable : value.bind(target);
+        return failing.has(name) || (isOut() && name !== "prepare") ? unavailable : value.bind(target);
       },
     });
     const logs = new PostgresLogStore(database.url, scope, leaseClock);
-    const running = await launch(view, "", { logs, clock, stakes: stakesOf({ 0: 0.5 }), ...options });
+    const running = await launch(view, "", { logs, clock, events, stakes: stakesOf({ 0: 0.5 }), ...options });
     started.push(running);
     return { ...running, leaseClock, clock, outage, failing };
   }
@@ -109,7 +115,12 @@ describe("sequencers that share a log", () => {
   async function nodeAs(role: RoleReport["role"], options?: StartOptions) {
     const running = await node(options);
     await becomes(running, role);
-    await until(() => role === "standby" || running.sequencer.state?.leaf(balanceOf(49)) !== undefined);
+    const { sequencer } = running;
+    // A test may block the log next, which would stop a leader that is still sealing its first batch.
+    const hasDeposits = () => sequencer.progress.sealed > 0n && sequencer.state?.leaf(balanceOf(49)) !== undefined;
+    const isAnnounced = async () =>
+      (await sql(database.url, "select from sequencer_standbys where scope = $1", scope)).length > 0;
+    await until(role === "leader" ? hasDeposits : isAnnounced);
     return running;
   }
 
@@ -271,9 +282,9 @@ describe("sequencers that share a log", () => {
       const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
       leader.failing.add(method);
       await until(() => hasFailed(leader, "queue"));
-      await passWithLayer1(leader, () => reasonsOf(leader).length > 0);
       // The former leader replays this short log at once, and could otherwise take the lease again.
-      leader.outage.isOn = true;
+      leader.outage.followsHandover = true;
+      await passWithLayer1(leader, () => reasonsOf(leader).length > 0);
       await becomes(standby, "leader");
       expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
     });
@@ -296,8 +307,8 @@ describe("sequencers that share a log", () => {
     expect(reasonsOf(stuck)).to.deep.equal([]);
     stuck.failing.add("work");
     fail?.(retriableError("no endpoint has the block"));
+    stuck.outage.followsHandover = true;
     await passWithLayer1(stuck, () => reasonsOf(stuck).length > 0);
-    stuck.outage.isOn = true;
     await becomes(standby, "leader");
   });
 
