@@ -23,6 +23,7 @@ import "./tools/compiler/threads";
 import "./tools/coverage/coverageTask";
 import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
+import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
 import { isLocalChain } from "./deploy/parameters/localChain";
 import { TASK_MODULES } from "./tasks";

@@ -25,14 +25,16 @@ if (send !== undefined) {
   process.send = (message: unknown): boolean => send(JSON.parse(JSON.stringify(message, asText)));
 }
 
-const END_TO_END = join(__dirname, "../e2e") + sep;
+/** Returns true if the file for which a root `beforeAll` hook runs is in the given subfolder of `test`. */
+export function runsIn({ test }: Context, folder: string): boolean {
+  // The hook belongs to the root suite in a parallel run, and to a top-level suite of the file in a serial run.
+  const suite = test?.parent;
+  return (suite?.root ? suite.suites[0] : suite)?.file?.startsWith(join(__dirname, "..", folder, sep)) === true;
+}
 
 /** Hides anvil from tests outside `test/e2e`, and from the processes that they start. `npm test` must not need it. */
 function restrictAnvil(this: Context): void {
-  // This hook belongs to the root suite in a parallel run, and to a top-level suite of the file in a serial run.
-  const suite = this.test?.parent;
-  const isEndToEnd = (suite?.root ? suite.suites[0] : suite)?.file?.startsWith(END_TO_END);
-  process.env.FORBID_ANVIL = isEndToEnd ? "" : "1";
+  process.env.FORBID_ANVIL = runsIn(this, "e2e") ? "" : "1";
 }
 
 export const mochaHooks: RootHookObject = { beforeAll: [useFastKeccak, restrictAnvil] };

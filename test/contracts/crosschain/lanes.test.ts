@@ -1,3 +1,4 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import { ZeroAddress, concat, type Result } from "ethers";
@@ -259,8 +260,7 @@ describe("Gateway lanes", () => {
     it("never stops a rotation [MSG-8]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       await gateway.pauseAll();
-      await ethers.provider.send("evm_increaseTime", [3_600]);
-      await ethers.provider.send("evm_mine", []);
+      await time.increase(3_600);
       const block = (await ethers.provider.getBlock("latest"))!;
       const rotation = {
         epoch: 2n,

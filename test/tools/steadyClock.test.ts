@@ -1,0 +1,34 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { mine, takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { steadyClock } from "../../tools/hardhat/steadyClock";
+
+describe("The steady clock", () => {
+  before(() => void (steadyClock.isOn = true));
+  after(() => void (steadyClock.isOn = false));
+
+  async function send(): Promise<void> {
+    const signer = await ethers.provider.getSigner();
+    await signer.sendTransaction({ to: signer });
+  }
+
+  it("adds one second per block, also after a pause and for concurrent transactions", async () => {
+    const start = await time.increase(1);
+    await delay(2_100);
+    await send();
+    expect(await time.latest()).to.equal(start + 1);
+    await Promise.all([send(), send(), mine(3)]);
+    expect(await time.latest()).to.equal(start + 6);
+  });
+
+  it("uses a timestamp that the test sets, and continues from a restored snapshot", async () => {
+    const [start, snapshot] = [await time.increase(1), await takeSnapshot()];
+    await time.setNextBlockTimestamp(start + 100);
+    await send();
+    expect(await time.latest()).to.equal(start + 100);
+    await snapshot.restore();
+    await send();
+    expect(await time.latest()).to.equal(start + 1);
+  });
+});
