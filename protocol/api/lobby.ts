@@ -74,7 +74,7 @@ export type FromLobby =
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
   | {
       readonly type: "rejected";
-      readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" | "WAGERS_DISABLED";
+      readonly error: "FORGED" | "UNDERFUNDED" | "REPLACED" | "TOO_SLOW" | "WAGERS_DISABLED";
     };
 
 /**

@@ -64,7 +64,6 @@ export interface Seeking {
  * - `NOBODY_SAT`: the table did not start. The wager's refund is reported by the sequencer and not verified.
  * - `FORGED`: the lobby did not accept the session key for this account, game or list of players.
  * - `UNDERFUNDED`: the balance or the session key's budget is below the wager.
- * - `BUSY`: the lobby cannot take the ticket now, for example because the player is already joining a match.
  * - `REPLACED`: a newer ticket of the same player replaced this one.
  * - `TOO_SLOW`: the player did not take the seat in time.
  * - `WAGERS_DISABLED`: the ticket has a wager, and the site offers only free tables.

@@ -67,20 +67,20 @@ interface Match {
 export class Lobby {
   /** Queue entries by client ID, longest waiting first. */
   private readonly entries = new Map<number, Entry>();
+  /** The newest entry of each player. */
   private readonly owners = new Map<string, Entry>();
   private readonly matches = new Set<Match>();
 
   constructor(private readonly ports: LobbyPorts) {}
 
   /**
-   * Adds a matchmaking ticket to the queue. It replaces the same player's earlier ticket, unless that one is already
-   * matched.
+   * Adds a matchmaking ticket to the queue. It replaces the same player's earlier ticket. If that one is already
+   * matched, the new ticket waits until the match has concluded.
    */
   add(client: number, queuedPlayer: QueuedPlayer): void {
     const { ticket, owner } = queuedPlayer;
     const earlier = this.owners.get(owner);
-    if (earlier?.match !== undefined) return this.ports.send(client, { type: "rejected", error: "BUSY" });
-    if (earlier !== undefined) this.reject(earlier, "REPLACED");
+    if (earlier !== undefined && earlier.match === undefined) this.reject(earlier, "REPLACED");
     const pool = poolOf(ticket);
     const entry = { ...queuedPlayer, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
@@ -98,7 +98,8 @@ export class Lobby {
    */
   remove(client: number): void {
     const entry = this.entries.get(client);
-    if (this.entries.delete(client)) this.owners.delete(entry?.owner ?? "");
+    this.entries.delete(client);
+    if (entry !== undefined && this.owners.get(entry.owner) === entry) this.owners.delete(entry.owner);
   }
 
   /**
@@ -126,9 +127,11 @@ export class Lobby {
   /** Matches compatible players, and ends the matches that have timed out. */
   async step(): Promise<void> {
     const now = this.ports.clock.monotonic();
+    // A player is in at most one pending match, even if the connection of the matched ticket has closed.
+    const matched = new Set([...this.matches].flatMap(({ entries }) => entries.map(({ owner }) => owner)));
     const pools = new Map<string, Set<Entry>>();
     for (const entry of this.entries.values())
-      if (entry.match === undefined) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
+      if (!matched.has(entry.owner)) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
     for (const pool of pools.values()) this.pair(pool, now);
     await Promise.all([...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true)));
   }
@@ -190,7 +193,8 @@ export class Lobby {
     for (const entry of match.entries) {
       entry.match = undefined;
       if (hasBegun) this.remove(entry.client);
-      if (hasBegun || (entry === opener ? wasOpen : sits(entry) || !wasOpen))
+      if (!hasBegun && this.owners.get(entry.owner) !== entry) this.reject(entry, "REPLACED");
+      else if (hasBegun || (entry === opener ? wasOpen : sits(entry) || !wasOpen))
         this.ports.send(entry.client, { type: hasBegun ? "begun" : "waiting" });
       else this.reject(entry, "TOO_SLOW");
     }

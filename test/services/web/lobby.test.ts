@@ -133,6 +133,23 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p2,p3"]);
   });
 
+  for (const isConnected of [false, true]) {
+    it(`holds a new ticket until the match of the owner's ${isConnected ? "open" : "closed"} socket has ended`, async () => {
+      for (const client of [0, 1]) ticket(client);
+      await pass(0);
+      if (!isConnected) lobby.remove(1);
+      ticket(2, { owner: "p1" });
+      ticket(3);
+      await pass(SIT_MS - 1);
+      expect([tables(), told.get(2)]).to.deep.equal([["p0 p1"], { type: "waiting" }]);
+      await pass(1);
+      if (isConnected) expect(told.get(1)).to.deep.equal({ type: "rejected", error: "REPLACED" });
+      ticket(4, { owner: "p1" });
+      await pass(0);
+      expect([tables(), told.get(2)]).to.deep.equal([["p3 p1"], { type: "rejected", error: "REPLACED" }]);
+    });
+  }
+
   const DROPPED_OPENER = [{ type: "rejected", error: "TOO_SLOW" }, { type: "waiting" }];
 
   const WRONG_TABLES = {
