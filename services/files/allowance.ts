@@ -41,7 +41,7 @@ export class Allowance {
   }
 
   /**
-   * Charges a client's rate limit for requests, and for the bytes that are about to be sent.
+   * Charges a client's rate limit for requests, and for the bytes that are about to be read.
    * @throws `RATE_LIMITED` if the client is over its limit, which includes still being in debt for earlier bytes.
    */
   require(client: Client, requests: number, bytes = 0): void {

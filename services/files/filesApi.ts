@@ -14,7 +14,7 @@ import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { FileServer } from "./fileServer";
 import { missing } from "./store/fileStore";
-import { SharedBlocks } from "./store/sharedBlocks";
+import { SharedBlocks, leavesIn } from "./store/sharedBlocks";
 import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
 /**
@@ -138,11 +138,13 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
     if (leaves === undefined) throw missing(cid);
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const [from, to] = rangeOf(request, reply, size);
-    if (request.method !== "HEAD" && to - from > BLOCK_BYTES) {
+    // Each block is read and hashed in full, however little of it is sent.
+    const bytesRead = leavesIn(leaves, from, to).reduce((sum, leaf) => sum + leaf.size, 0);
+    if (request.method !== "HEAD" && bytesRead > BLOCK_BYTES) {
       const release = allowance.startDownload(clientOf(request), () => request.socket.destroy());
       afterDownload(reply, release);
     }
-    if (request.method !== "HEAD") allowance.require(clientOf(request), 0, to - from);
+    if (request.method !== "HEAD") allowance.require(clientOf(request), 0, bytesRead);
     reply.headers({ ...FILE_HEADERS, "accept-ranges": "bytes", "content-length": to - from });
     if (request.method === "HEAD") return reply.send(Readable.from([]));
     const content = Readable.from(blocks.read(leaves, from, to), { objectMode: false });

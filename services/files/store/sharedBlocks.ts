@@ -3,6 +3,20 @@ import { missing, type FileStore } from "./fileStore";
 
 const CHUNK_BYTES = 65_536;
 
+/** Returns the leaf blocks that a byte range touches, each with its offset in the file. */
+export function leavesIn(
+  leaves: readonly FileId[],
+  from: number,
+  to: number,
+): readonly (FileId & { readonly at: number })[] {
+  let end = 0;
+  return leaves.flatMap((leaf) => {
+    const at = end;
+    end += leaf.size;
+    return at < to && end > from ? [{ ...leaf, at }] : [];
+  });
+}
+
 /** Reads blocks for downloads. All downloads that are sending a block at the same time share one copy of it. */
 export class SharedBlocks {
   private readonly held = new Map<string, { readonly bytes: Promise<Buffer | undefined>; holders: number }>();
@@ -22,11 +36,8 @@ export class SharedBlocks {
    * @throws UNKNOWN if a leaf block is no longer stored.
    */
   async *read(leaves: readonly FileId[], from: number, to: number): AsyncGenerator<Buffer> {
-    let at = 0;
-    for (const { cid, size } of leaves) {
-      if (at < to && at + size > from) yield* this.chunks(cid, Math.max(0, from - at), Math.min(size, to - at));
-      at += size;
-    }
+    for (const { cid, size, at } of leavesIn(leaves, from, to))
+      yield* this.chunks(cid, Math.max(0, from - at), Math.min(size, to - at));
   }
 
   private async *chunks(cid: string, from: number, to: number): AsyncGenerator<Buffer> {

@@ -8,7 +8,7 @@ import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
 import { MAX_BYTES, jsonFile } from "../../../protocol/apps/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { anonymousClient } from "../../../runtime/http/client";
-import { Allowance } from "../../../services/files/allowance";
+import { Allowance, LARGE_DOWNLOADS } from "../../../services/files/allowance";
 import { buildFiles } from "../../../services/files/filesApi";
 import { GRACE_MS } from "../../../services/files/pinning/space";
 import { full, type Bucket } from "../../../services/files/store/bucket";
@@ -381,6 +381,27 @@ describe("A host", () => {
       const responses = await Promise.all(Array.from({ length: 30 }, () => app.inject(url)));
       expect(responses.filter(({ statusCode }) => statusCode === 200).length).to.be.within(1, 6);
     });
+
+  const ACROSS_BLOCKS = `bytes=${BLOCK_BYTES - 1}-${BLOCK_BYTES}`;
+  async function serveRanges() {
+    const { host } = await town.start({ requestsPerSecond: 1 });
+    await host.store.put(blocksOf(LARGE));
+    const [app, url] = [buildFiles(host), `/files/${fileIdOf(LARGE).cid}`];
+    return { host, statusOf: async (range: string) => (await app.inject({ url, headers: { range } })).statusCode };
+  }
+
+  it("charges a byte range for every block that it touches", async () => {
+    const [{ statusOf }, statuses] = [await serveRanges(), [] as number[]];
+    for (let count = 0; count < 4; count++) statuses.push(await statusOf(ACROSS_BLOCKS));
+    expect(statuses).to.deep.equal([206, 206, 206, 429]);
+  });
+
+  it("counts a byte range as a large download if it touches several blocks", async () => {
+    const { host, statusOf } = await serveRanges();
+    for (let count = 0; count < LARGE_DOWNLOADS.perClient; count++)
+      host.allowance.startDownload(anonymousClient("127.0.0.1"), () => undefined);
+    expect([await statusOf(ACROSS_BLOCKS), await statusOf(`bytes=0-${BLOCK_BYTES - 1}`)]).to.deep.equal([503, 206]);
+  });
 
   it("is not passed over for its peers by a request that is too long for it alone", async () => {
     const { url } = await town.start({ peers: [await town.serve((_request, response) => response.end(ONE))] });
