@@ -1,8 +1,18 @@
 import { LRUCache } from "lru-cache";
-import { HttpError } from "../http/httpError";
+import { isRateLimited } from "../http/httpError";
 import type { Clock } from "../ports";
 
 const MAX_CACHED = 1_000;
+
+/**
+ * Waits for a read that another client may have started. If it exceeds that client's rate limit, `readAlone` repeats it
+ * on the caller's own behalf.
+ */
+export const joinRead = <Value>(shared: Promise<Value>, readAlone: () => Promise<Value>): Promise<Value> =>
+  shared.catch((error: unknown) => {
+    if (!isRateLimited(error)) throw error;
+    return readAlone();
+  });
 
 /**
  * Shares the outcome of a chain read between requests for a fixed time. Failures are shared too, so they cause no
@@ -19,11 +29,11 @@ export class ReadCache<Value> {
   /** Returns the cached outcome, or else calls `read`. */
   get(key: string, read: () => Promise<Value>): Promise<Value> {
     const [now, known] = [this.clock.monotonic(), this.reads.get(key)];
-    if (known !== undefined && now < known.until) return known.value;
+    if (known !== undefined && now < known.until) return joinRead(known.value, read);
     const value = read();
     this.reads.set(key, { value, until: now + this.ttlMs });
     value.catch((error: unknown) => {
-      if (error instanceof HttpError && error.code === "RATE_LIMITED") this.reads.delete(key);
+      if (isRateLimited(error)) this.reads.delete(key);
     });
     return value;
   }

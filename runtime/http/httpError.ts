@@ -17,6 +17,8 @@ export const notFound = (code: string, message: string): HttpError => new HttpEr
 export const rateLimited = (): HttpError =>
   new HttpError(429, "RATE_LIMITED", "You have sent too many requests. Try again later.");
 
+export const isRateLimited = (error: unknown): boolean => error instanceof HttpError && error.code === "RATE_LIMITED";
+
 /** The error for a request that needs a client token and has none. The SDK then obtains one and tries again. */
 export const tokenRequired = (): HttpError =>
   new HttpError(401, "TOKEN_REQUIRED", "This request needs a client token. Get one from /tokens/challenge.");

@@ -3,7 +3,8 @@ import type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
 import type { FileId } from "../../protocol/files/cid";
 import { MAX_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
 import { manifestCidIn } from "../../protocol/game/versions";
-import { notFound } from "../../runtime/http/httpError";
+import { joinRead } from "../../runtime/chain/readCache";
+import { isRateLimited, notFound } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
 import type { ChainPort } from "./pinning/sources";
 import { PRIORITY, wantOf, wrongBytes, type Want } from "./pinning/want";
@@ -34,10 +35,14 @@ export class GameFiles {
   private readonly uris = new LRUCache<number, string>({
     max: CACHED_GAMES,
     ttl: URI_MS,
+    // Requests that wait for a read still get its result if the entry is replaced or evicted.
+    ignoreFetchAbort: true,
+    noDeleteOnFetchRejection: true,
     fetchMethod: (id) => this.registry.uriOf(id),
   });
   private readonly rules = new LRUCache<number, Awaited<ReturnType<Registry["rulesOf"]>>>({
     max: CACHED_GAMES,
+    ignoreFetchAbort: true,
     fetchMethod: (id) => this.registry.rulesOf(id),
   });
   private readonly manifests = new LRUCache<string, Manifest>({ max: CACHED_GAMES });
@@ -69,7 +74,8 @@ export class GameFiles {
     if (game === undefined)
       throw notFound("UNKNOWN", `Game ${id} has no files on this server. Publish the game first.`);
     const listedBoard = game.isListed ? undefined : (await this.whole(this.config.listed[id]))?.board.cid;
-    return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
+    const rules = await joinRead(this.rules.forceFetch(id), () => this.registry.rulesOf(id));
+    return { ...game, ...rules, listedBoard };
   }
 
   /**
@@ -90,7 +96,7 @@ export class GameFiles {
    * @throws WRONG_BYTES if the size differs from the declared size.
    */
   async admit(id: number, file: FileId): Promise<GameUpload> {
-    const named = manifestCidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
+    const named = manifestCidIn(await this.readUri(id)) ?? "";
     const remedy =
       `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
       "its files.";
@@ -117,6 +123,27 @@ export class GameFiles {
     };
   }
 
+  /** Reads a game's URI on behalf of the current client alone, and caches it if the read succeeds. */
+  private async readUri(id: number): Promise<string> {
+    const uri = await this.registry.uriOf(id);
+    // Unknown games must not evict known ones.
+    if (uri !== "" || this.uris.has(id)) this.uris.set(id, uri);
+    return uri;
+  }
+
+  /**
+   * Returns a game's URI, or an empty string if the registry cannot be read. A client that is over its rate limit gets
+   * the last known URI, or else RATE_LIMITED. The game must not appear unlisted to that client, because the web server
+   * and the bots cache the response for everyone.
+   */
+  private cachedUri(id: number): Promise<string> {
+    return joinRead(this.uris.forceFetch(id), () => this.readUri(id)).catch((error: unknown) => {
+      const uri = isRateLimited(error) ? this.uris.peek(id, { allowStale: true }) : "";
+      if (uri === undefined) throw error;
+      return uri;
+    });
+  }
+
   private async wantsOf(game: number, cid: string): Promise<readonly Want[]> {
     if (cid === "") return [];
     const reason = { priority: this.isListed(game, cid) ? PRIORITY.listedGame : PRIORITY.rest, namedBy: { game } };
@@ -136,7 +163,7 @@ export class GameFiles {
     // A listed game may have been copied from a peer instead of being uploaded.
     const known = [await this.current(id), this.config.listed[id]].flatMap((cid) => cid ?? []);
     if (known.length === 0) return undefined;
-    const named = manifestCidIn(await this.uris.forceFetch(id).catch(() => ""));
+    const named = manifestCidIn(await this.cachedUri(id));
     // Running tables need the game even if the registry cannot be read or its manifest is not stored here.
     for (const cid of named === undefined ? known : [named, ...known]) {
       const [manifest, isListed] = [await this.whole(cid), cid === named && this.isListed(id, cid)];

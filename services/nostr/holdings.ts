@@ -1,6 +1,7 @@
 import type { Views } from "../../protocol/contractAbi";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { VisitorRpc, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
+import { isRateLimited } from "../../runtime/http/httpError";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import type { Clock } from "../../runtime/ports";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
@@ -50,8 +51,12 @@ export function holdingsAt(
   return {
     async holds(given, item, caller) {
       const account = given.toLowerCase();
-      const balance = await viewFor(caller)("balanceOf", account, item).catch(() => undefined);
+      let failure: unknown;
+      const balance = await viewFor(caller)("balanceOf", account, item).catch(
+        (error: unknown) => void (failure = error),
+      );
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
+      if (isRateLimited(failure)) throw failure;
       // Omit the cause, because it may quote the RPC URL, which may contain an API key.
       if (balance === undefined) throw new Error("Could not read the balance from layer 1.");
       return false;

@@ -2,9 +2,10 @@ import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
+import { joinRead } from "../../runtime/chain/readCache";
 import { clientOf, type Client } from "../../runtime/http/client";
 import { FairRate } from "../../runtime/http/fairShare";
-import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { HttpError, isRateLimited, parseRequest } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { Holdings } from "./holdings";
 
@@ -40,10 +41,14 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, clock: Cl
     const known = uris.get(claim);
     if (known === undefined && !lookups.allows(clientOf(request)))
       throw new HttpError(429, "RATE_LIMITED", "Too many requests for new wearables. Try again later.");
-    const asked = known ?? lookUp(account, BigInt(item), clientOf(request));
+    const read = () => lookUp(account, BigInt(item), clientOf(request));
+    const asked = known === undefined ? read() : joinRead(known, read);
     if (known === undefined) uris.set(claim, asked);
-    const uri = await asked.catch(() => undefined);
-    if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
+    const uri = await asked.catch((error: unknown) => {
+      if (isRateLimited(error) && uris.peek(claim) === asked) uris.delete(claim);
+      return undefined;
+    });
+    if (uris.peek(claim) === asked && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
     if (uri === undefined)
       throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
     return { uri };
