@@ -1,5 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serializePipelinedRequests } from "../../runtime/http/pipelining";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import type { ReadinessReport } from "../../runtime/metrics/readiness";
@@ -23,6 +24,7 @@ export interface ApiDeps {
 export function buildApi(deps: ApiDeps): FastifyInstance {
   const { metrics, readiness, log, proxies = [], tokenSecretFile, routes = [] } = deps;
   const api = createHttpApi(proxies, log, tokenSecretFile);
+  serializePipelinedRequests(api);
   metrics.http.observe(api);
   for (const add of routes) add(api);
 

@@ -10,6 +10,7 @@ import { afterDownload } from "../../runtime/http/afterDownload";
 import { clientOf } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serializePipelinedRequests } from "../../runtime/http/pipelining";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { FileServer } from "./fileServer";
@@ -69,6 +70,7 @@ const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://
 export function buildFiles(fileServer: FileServer): FastifyInstance {
   const { games, allowance, settings, ports } = fileServer;
   const app = createHttpApi(settings.proxies, ports.log, settings.tokenSecretFile);
+  serializePipelinedRequests(app);
   serveMetrics(app);
   [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
   app.addHook("onRequest", async (request, reply) => {

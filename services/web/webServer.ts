@@ -16,6 +16,7 @@ import { acceptTokens } from "../../runtime/http/client";
 import { loadTokenSecret, tokensFrom } from "../../runtime/http/tokens";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
+import { serializePipelinedRequests } from "../../runtime/http/pipelining";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -100,6 +101,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     schemaController: WITHOUT_SCHEMAS,
   });
   keepAllHeaders(app.server);
+  serializePipelinedRequests(app);
   acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
   serveMetrics(app);
   limitRequestTimes(app);

@@ -18,6 +18,7 @@ import {
   parseRequest,
   rateLimited,
 } from "../../../runtime/http/httpError";
+import { serializePipelinedRequests } from "../../../runtime/http/pipelining";
 import type { Log } from "../../../runtime/log/log";
 import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
 import type { ChainSource } from "../chainSource";
@@ -60,6 +61,7 @@ export function buildIndexerApi(indexer: IndexerSources, log: Log): FastifyInsta
     schemaController: WITHOUT_SCHEMAS,
   });
   keepAllHeaders(app.server);
+  serializePipelinedRequests(app);
   acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
   serveMetrics(app);
   const { requestsPerSecond: perSecond } = config;

@@ -1,10 +1,12 @@
-import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { EventEmitter, once } from "node:events";
+import { ReadStream, mkdirSync, writeFileSync } from "node:fs";
 import { connect, type AddressInfo } from "node:net";
 import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { TOKEN_COOKIE } from "../../../protocol/api/tokens";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
 import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
@@ -79,6 +81,28 @@ describe("The server of the pages", () => {
       expect((await web.inject({ url })).statusCode, url).to.equal(404);
     }
   });
+
+  for (const folder of ["files", "assets"])
+    it(`leaves no file in /${folder} open when a connection with pipelined requests is reset`, async () => {
+      const [content, events, opened] = [Buffer.alloc(500_000), new EventEmitter(), [] as ReadStream[]];
+      const path = `/${folder}/${fileIdOf(content).cid}`;
+      mkdirSync(join(config.appDirectory, folder), { recursive: true });
+      writeFileSync(join(config.appDirectory, path), content);
+      web.get("/stalled", (_request, reply) => void events.emit("stalled", reply.raw));
+      web.server.on("request", (_request, response) =>
+        response.on("pipe", (source) => source instanceof ReadStream && opened.push(source)),
+      );
+      const origin = await web.listen({ host: "127.0.0.1", port: 0 });
+      const socket = connect(Number(new URL(origin).port), "127.0.0.1");
+      socket.write(["/stalled", path, path].map((url) => `GET ${url} HTTP/1.1\r\nHost: a\r\n\r\n`).join(""));
+      const [stalled] = (await once(events, "stalled")) as [EventEmitter];
+      // A complete download gives the pipelined requests time to open their files.
+      expect((await web.inject(path)).statusCode).to.equal(200);
+      socket.resetAndDestroy();
+      await once(stalled, "close");
+      await nextTurn();
+      expect(opened.filter(({ destroyed }) => !destroyed).length).to.equal(0);
+    });
 
   it("sends what was compressed before, to be kept for ever", async () => {
     const { body, headers } = await web.inject({
