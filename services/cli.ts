@@ -106,7 +106,7 @@ program
   .option("--owner <address>", "account whose files are stored permanently")
   .option("--directory <path>", "directory for the mirror's data", "data/private")
   .option("--host <address>", "address to listen on", "127.0.0.1")
-  .option("--port <number>", "port to listen on", "7490")
+  .option("--port <number>", "port to listen on", "7470")
   .option("--max-bytes <number>", "maximum storage for files, in bytes (default: 2 GB)", Number)
   .option("--peers <origins...>", "additional file servers to copy files from")
   .option("--denylist <names...>", "content to block: CIDs, parcels as x,y, and creation IDs")
