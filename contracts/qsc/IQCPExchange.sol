@@ -50,9 +50,12 @@ interface IQCPExchange {
     error InboundLimitExceeded(uint64 chainId, uint256 amount, uint256 available);
     /// @notice The capacity or the window is outside the range that `Inbound` allows.
     error InboundOutOfRange(uint256 capacity, uint256 window);
-    /// @notice The admin role was renounced or is being renounced, which makes the links and limits final and
-    /// disables pausing.
+    /// @notice The admin role was renounced or is being renounced, which makes the links and limits final. Pausing is
+    /// disabled only once the role is renounced.
     error AdminRenounced();
+    /// @notice The admin cannot start to renounce its role before the Unix time `until`, for which a limit was
+    /// scheduled.
+    error InboundLimitPending(uint256 until);
     /// @notice This contract sent no transfer with this ID, or has already refunded it.
     error NothingToReclaim(bytes32 sendId);
     /// @notice The transfer cannot be refunded because its status at the gateway is not `FailedFinal`.
@@ -60,7 +63,7 @@ interface IQCPExchange {
 
     /// @notice Pauses all token movements by this contract, except refunds through `qcpReclaim`. Transfers that arrive
     /// during the pause fail and can be refunded on their source chain. Only a holder of `PAUSER_ROLE` can call this.
-    /// @dev Reverts with `AdminRenounced` once the admin has started to renounce its role.
+    /// @dev Reverts with `AdminRenounced` once the admin has renounced its role.
     function pause() external;
 
     /// @notice Unpauses the contract. Only a holder of `PAUSER_ROLE` can call this, unless the admin role was
@@ -120,6 +123,10 @@ interface IQCPExchange {
     function inboundLimit(
         uint64 chainId
     ) external view returns (Inbound memory inbound, uint256 available, Inbound memory next, uint256 from);
+
+    /// @notice Returns the latest Unix time for which a limit was ever scheduled, even if it was later cancelled or
+    /// replaced. Before that time, `beginDefaultAdminTransfer(address(0))` reverts with `InboundLimitPending`.
+    function limitsPendingUntil() external view returns (uint256);
 
     /// @notice Returns the sender and amount of an outgoing bridge transfer, or zeros if it is unknown or was refunded.
     /// Successful transfers stay in storage, so a non-zero result does not mean that a refund is due.

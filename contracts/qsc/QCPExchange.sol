@@ -46,6 +46,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
     mapping(uint256 chainId => address counterpart) private _counterparts;
     mapping(bytes32 sendId => Exchange exchange) private _exchanges;
     mapping(uint64 chainId => InboundLimit.Limit limit) private _inbound;
+    /// @inheritdoc IQCPExchange
+    uint256 public limitsPendingUntil;
 
     constructor(
         IOutbox gateway,
@@ -57,7 +59,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     /// @inheritdoc IQCPExchange
     function pause() external onlyRole(PAUSER_ROLE) {
-        _requireAdmin();
+        if (defaultAdmin() == address(0)) revert AdminRenounced();
         _pause();
     }
 
@@ -191,6 +193,14 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         emit ExchangeReceived(receiveId, from, to, amount);
     }
 
+    /// @dev A transfer to the zero address starts to renounce the admin role. It must wait for the scheduled limits,
+    /// because nobody can cancel them afterward.
+    function _beginDefaultAdminTransfer(address newAdmin) internal override {
+        uint256 until = limitsPendingUntil;
+        if (newAdmin == address(0) && block.timestamp < until) revert InboundLimitPending(until);
+        super._beginDefaultAdminTransfer(newAdmin);
+    }
+
     function _grantUnlessZero(bytes32 role, address account) internal {
         if (account != address(0)) _grantRole(role, account);
     }
@@ -210,15 +220,17 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
     function _setNextInbound(uint64 chainId, Inbound memory inbound, uint256 delay) private {
         _requireAdmin();
         (uint96 capacity, uint24 window) = _checkInbound(inbound);
-        uint256 from = block.timestamp + delay;
+        // The admin delay has 48 bits. Truncating the time to 40 bits could make the limit take effect early.
+        uint256 from = Math.min(block.timestamp + delay, type(uint40).max);
+        limitsPendingUntil = Math.max(limitsPendingUntil, from);
         InboundLimit.Limit storage limit = _inbound[chainId];
         limit.setNext(limit.atTime(block.timestamp), capacity, window, uint40(from));
         emit InboundLimitSet(chainId, capacity, window, from);
     }
 
     /// @dev Reverts if the admin role was renounced or is being renounced. From then on, nobody could replace a stolen
-    /// linker or pauser or undo what it does, so the links and limits are final and the contract cannot be paused. The
-    /// second case keeps anyone from making a change just before the role is renounced.
+    /// linker or pauser or undo what it does, so the links and limits are final. The second case keeps anyone from
+    /// making a change just before the role is renounced.
     function _requireAdmin() private view {
         (address next, uint48 schedule) = pendingDefaultAdmin();
         if (defaultAdmin() == address(0) || (schedule != 0 && next == address(0))) revert AdminRenounced();

@@ -28,6 +28,11 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
     "nobody could reverse this, because the token's admin role was renounced or is being renounced",
     "in an emergency, ask the guardian to pause the lane",
   ],
+  InboundLimitPending: [
+    "the admin cannot start to renounce its role until the delay of every new link or limit has passed",
+    "try again after that delay",
+    "qsc:renounce shows when it ends",
+  ],
   InboundOutOfRange: [
     "the inbound limit is out of range",
     "use a limit that fits in 96 bits and a window of 1 to 16,777,215 seconds",

@@ -4,16 +4,20 @@ import { symbolOf } from "../currency";
 import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { withSafeParam, type SafeArgs } from "../role/print";
+import { TaskError } from "../taskError";
+import type { LogArgs } from "../taskParams";
+import { listLinks } from "./listLinks";
 import { openExchange } from "./openExchange";
 import { actForTokenRole } from "./tokenRole";
 
-interface RenounceArgs extends SafeArgs {
+interface RenounceArgs extends SafeArgs, LogArgs {
   readonly token: string;
+  readonly cancel: boolean;
 }
 
 /** The step that this run reached in renouncing the token's roles. */
 export interface Renounced {
-  readonly step: "linker" | "begun" | "waiting" | "admin" | "done";
+  readonly step: "linker" | "begun" | "waiting" | "admin" | "done" | "cancelled";
 }
 
 withSafeParam(
@@ -24,10 +28,22 @@ withSafeParam(
   ),
 )
   .addParam("token", "Address or symbol of the token")
+  .addFlag("cancel", "Stop renouncing the admin role, so that links and limits can be changed again")
+  .addFlag("withoutLogs", "Continue if the RPC endpoint does not serve logs. The list of links may then be incomplete")
   .setAction(async (args: RenounceArgs, hre): Promise<Renounced> => {
     const session = await openSession(hre, args);
     const { token, exchange } = await openExchange(session, args.token);
     const symbol = await symbolOf(token);
+    const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
+    const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
+    if (args.cancel) {
+      if (!isBegun) throw new TaskError(`--cancel: the admin role of ${symbol} is not being renounced.`);
+      const data = exchange.interface.encodeFunctionData("cancelDefaultAdminTransfer");
+      const what = `Stop renouncing the admin role of ${symbol}`;
+      await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
+      return { step: "cancelled" };
+    }
+    await listLinks(session, args, { token, exchange });
     const admin = await exchange.defaultAdmin();
     const member =
       session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;
@@ -43,8 +59,14 @@ withSafeParam(
       session.say(`${symbol} has no admin, so nobody can grant its roles`);
       return { step: "done" };
     }
-    const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
-    const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
+    const pendingUntil = await exchange.limitsPendingUntil();
+    if ((await session.time()) < pendingUntil) {
+      session.say(
+        `a link or limit of ${symbol} was scheduled for ${formatTime(pendingUntil)}. Renouncing the admin role makes ` +
+          "the limits final, so it cannot start earlier; run this command again then",
+      );
+      return { step: "waiting" };
+    }
     if (isBegun && (await session.time()) <= schedule) {
       session.say(
         `the admin role of ${symbol} can be renounced after ${formatTime(schedule)}; run this command again then`,
@@ -56,8 +78,8 @@ withSafeParam(
       ? exchange.interface.encodeFunctionData("renounceRole", [role, admin])
       : exchange.interface.encodeFunctionData("beginDefaultAdminTransfer", [ZeroAddress]);
     const what = isBegun
-      ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again. Check its ` +
-        "limits with qsc:limit first, because they become permanent"
+      ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again. Its links ` +
+        "and limits become permanent"
       : `Start the delay for renouncing the admin role of ${symbol}`;
     await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
     return { step: isBegun ? "admin" : "begun" };

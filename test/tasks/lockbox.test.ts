@@ -14,7 +14,7 @@ import { lockboxRolesOf } from "../support/contracts/lockbox";
 import { UNLIMITED, actors } from "../support/contracts/qsc";
 import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts, testArtifacts } from "../support/scenes/deployment";
-import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "./support";
+import { afresh, differences, errorMessageOf, recordingSay, run, running, type TasksFixture } from "./support";
 
 const HOME = 31_337n;
 const CHAIN = `${REMOTE_CHAIN}`;
@@ -282,5 +282,26 @@ describe("qsc:renounce", () => {
     expect(await renounce()).to.deep.equal({ step: "admin" });
     expect(await qsc.defaultAdmin()).to.equal(ethers.ZeroAddress);
     expect(await renounce()).to.deep.equal({ step: "done" });
+  });
+
+  it("lists the links, waits for a scheduled limit, and can be cancelled", async () => {
+    const { file, deployment } = await afresh(running);
+    const issuer = await (await parts()).deployer.getAddress();
+    await run(file, "qsc:certify", { from: "1", issuer });
+    await run(file, "qsc:create", { name: "Game", symbol: "GAME", adminDelay: "86400" });
+    const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("GAME"));
+    const stranger = toBeHex(0x1234, 20);
+    await qsc.link(999, stranger, { capacity: parseEther("77"), window: 5 });
+    const renounce = (args = {}) => run<{ readonly step: string }>(file, "qsc:renounce", { token: "GAME", ...args });
+
+    const { lines } = await recordingSay(() => renounce({ quiet: false }));
+    expect(lines.join("\n")).to.contain(stranger).and.contain("77.0 GAME");
+    expect(await renounce()).to.deep.equal({ step: "waiting" });
+    await time.increase(86_400);
+    expect(await renounce()).to.deep.equal({ step: "begun" });
+    expect(await renounce({ cancel: true })).to.deep.equal({ step: "cancelled" });
+    expect((await qsc.pendingDefaultAdmin()).schedule).to.equal(0n);
+    await qsc.beginDefaultAdminTransfer(stranger);
+    expect(await errorMessageOf(renounce({ cancel: true }))).to.contain("--cancel");
   });
 });

@@ -314,19 +314,51 @@ describe("Lockbox", function () {
         const expectRefusals = async () => {
           // A shorter window makes this a delayed change, which must not get around the rule.
           const closeLater = () => end.connect(linker).setInboundLimit(chain, { capacity: 0n, window: 1n });
-          for (const stop of [lower, () => lower(linker), closeLater, () => end.connect(pauser).pause()])
+          for (const stop of [lower, () => lower(linker), closeLater])
             await expect(stop()).to.be.revertedWithCustomError(end, "AdminRenounced");
         };
         await end.connect(admin).beginDefaultAdminTransfer(bob);
-        await end.connect(pauser).pause();
+        await end.connect(pauser).setInboundLimit(chain, { ...UNLIMITED, window: 2n });
         await end.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
+        await end.connect(pauser).pause();
         await expectRefusals();
         await expect(end.connect(bob).unpause()).to.be.revertedWithCustomError(end, "AccessControlUnauthorizedAccount");
         await time.increase(ADMIN_DELAY);
         await end.connect(admin).renounceRole(await end.DEFAULT_ADMIN_ROLE(), admin);
         await expect(end.connect(bob).unpause()).to.emit(end, "Unpaused");
         await expectRefusals();
+        await expect(end.connect(pauser).pause()).to.be.revertedWithCustomError(end, "AdminRenounced");
       });
+
+    it("keep their admin until every scheduled limit is in effect, even if the delay falls [QSC-12]", async function () {
+      const { admin, linker, bob, remote } = await loadFixture(bridged);
+      await remote.connect(admin).changeDefaultAdminDelay(0);
+      await time.increase(ADMIN_DELAY / 2n);
+      await remote.connect(linker).link(998, bob, UNLIMITED);
+      const { from } = await remote.inboundLimit(998);
+      await time.increase(ADMIN_DELAY / 2n);
+      await remote.connect(linker).link(999, bob, UNLIMITED);
+      const begin = () => remote.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
+      await time.setNextBlockTimestamp(from - 1n);
+      await expect(begin()).to.be.revertedWithCustomError(remote, "InboundLimitPending").withArgs(from);
+      await time.setNextBlockTimestamp(from);
+      await expect(begin()).to.emit(remote, "DefaultAdminTransferScheduled");
+    });
+
+    it("are not released early by a delay that exceeds 40 bits, and can still be managed [QSC-12]", async function () {
+      const { admin, linker, pauser, bob, remote } = await loadFixture(bridged);
+      await remote.connect(admin).changeDefaultAdminDelay(2n ** 40n);
+      await time.increase(await remote.defaultAdminDelayIncreaseWait());
+      await remote.connect(linker).link(999, bob, UNLIMITED);
+      const { available, from } = await remote.inboundLimit(999);
+      expect([available, from]).to.deep.equal([0n, 2n ** 40n - 1n]);
+      await remote.connect(pauser).setInboundLimit(999, { capacity: 0n, window: 1n });
+      await remote.connect(pauser).pause();
+      await expect(remote.connect(admin).beginDefaultAdminTransfer(bob)).to.emit(
+        remote,
+        "DefaultAdminTransferScheduled",
+      );
+    });
 
     it("are released faster only after the admin's delay", async function () {
       const { lockbox, linker, pauser } = await loadFixture(bridged);

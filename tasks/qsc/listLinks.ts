@@ -1,0 +1,34 @@
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
+import { logHistoryOf } from "../../deploy/logHistory";
+import { parseInteroperableAddress } from "../../protocol/crosschain/message";
+import { unitOf } from "../currency";
+import { formatTime } from "../explain";
+import { acceptWithoutLogs, type Session } from "../session";
+import type { LogArgs } from "../taskParams";
+import { formatInboundLimit } from "./inbound";
+import type { ExchangedToken } from "./openExchange";
+
+/**
+ * Prints every link of a token or lockbox, with its current and scheduled limits. The links are read from the logs,
+ * because a linker can link any chain ID, including one that has no lane yet.
+ */
+export async function listLinks(session: Session, args: LogArgs, { token, exchange }: ExchangedToken): Promise<void> {
+  const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
+  const first = gateway !== undefined && gateway.address === (await exchange.GATEWAY()) ? gateway.block : 0;
+  const event = exchange.interface.getEvent("LinkRegistered");
+  const { logs, failure } = await logHistoryOf(session.provider).search(
+    { address: await exchange.getAddress(), topics: [event.topicHash] },
+    { from: BigInt(first) },
+  );
+  const unit = await unitOf(token);
+  for (const { data } of logs) {
+    const [, counterpart] = exchange.interface.decodeEventLog(event, data);
+    const { chainId, account } = parseInteroperableAddress(String(counterpart));
+    const { inbound, next, from } = await exchange.inboundLimit(chainId);
+    const limit = inbound.capacity === 0n ? "nothing" : formatInboundLimit(unit, inbound);
+    session.say(`${account} on chain ${chainId} is linked, and may release ${limit}`);
+    if (from !== 0n) session.say(`  from ${formatTime(from)} on, it may release ${formatInboundLimit(unit, next)}`);
+  }
+  if (failure !== undefined) acceptWithoutLogs(session, args, "older links");
+  else if (logs.length === 0) session.say("no chain is linked");
+}
