@@ -26,8 +26,8 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     /// @notice Maximum number of messages in one delivery. The acknowledgment of a delivery has a 256-bit failure
     /// bitmap, with one bit per message.
     uint256 public constant MAX_BATCH = 256;
-    /// @dev Gas reserved in addition to a message's gas limit, for the cold account access, the calldata copy and the
-    /// work after the call.
+    /// @dev Gas reserved in addition to a message's gas limit, for the cold account access and the work after the
+    /// call.
     uint256 private constant CALL_OVERHEAD_GAS = 10_000;
 
     uint256 private immutable DEPLOYED_CHAIN_ID = block.chainid;
@@ -68,7 +68,6 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         bytes32 leaf = lane.retriable[seq];
         if (leaf == 0 || leaf != keccak256(message)) revert NotRetriable(sourceChainId, seq);
         if (_expired(message)) revert MessageExpired(seq, message.deadlineOf());
-        _requireGas(message, lane.minGas);
 
         // Effect
         delete lane.retriable[seq];
@@ -78,6 +77,8 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         // Interaction
         RecipientCall.Buffer memory buffer = RecipientCall.prepare(sourceChainId);
         uint256 length = buffer.fill(receiveId, message);
+        // This check comes last, because the cost of `fill` grows with the payload.
+        _requireGas(message, lane.minGas);
         if (!buffer.invoke(message.recipientOf(), gasleft(), length)) revert RetryFailed(seq);
     }
 

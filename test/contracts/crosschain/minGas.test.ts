@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { zeroPadBytes } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { encodeMessage } from "../../../protocol/crosschain/message";
 import {
@@ -84,5 +85,26 @@ describe("Gateway.setMinGas", () => {
     const retry = (gasLimit: bigint) => gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[0]!), { gasLimit });
     await expect(retry(MIN_GAS)).to.be.revertedWithCustomError(gateway, "InsufficientGas");
     await expect(retry(2n * MIN_GAS)).to.emit(gateway, "MessageRetried");
+  });
+
+  it("does not charge the recipient of a retry for copying a long payload [MSG-15]", async () => {
+    const fixture = await load(deployGatewayWithReceiver);
+    const { gateway, remote, receiver, recipient } = fixture;
+    remote.send({ recipient, payload: zeroPadBytes(PAYLOAD.revert, 48_000) });
+    await deliver(fixture);
+    await receiver.setHealed(true);
+    const gasLimit = 5n * MIN_GAS;
+    await gateway.setMinGas(REMOTE_CHAIN, gasLimit);
+    remote.send({ recipient });
+    await deliver(fixture, 2n * gasLimit);
+    const delivered = await receiver.lastGas();
+    const message = encodeMessage(remote.messages[0]!);
+    const revertData = await gateway.retry.staticCall(REMOTE_CHAIN, message, { gasLimit }).then(
+      () => "0x",
+      (error: { readonly data: string }) => error.data,
+    );
+    const [, available, required] = gateway.interface.decodeErrorResult("InsufficientGas", revertData);
+    await gateway.retry(REMOTE_CHAIN, message, { gasLimit: gasLimit + BigInt(required) - BigInt(available) });
+    expect(await receiver.lastGas()).to.be.at.least(delivered);
   });
 });
