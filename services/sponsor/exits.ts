@@ -5,7 +5,7 @@ import { exitFee } from "../../protocol/api/siteNetwork";
 import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
-import { servedAt } from "../../relayer/layer2/contract/servedAt";
+import { isFinalBeforeFreeze } from "../../relayer/layer2/contract/servedAt";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { callerNamed } from "../../runtime/chain/endpoints/visitorRpc";
 import { ReadCache } from "../../runtime/chain/readCache";
@@ -140,11 +140,11 @@ export class Exits {
     if (this.judged?.headHash !== headHash) {
       const { readers } = this.deps.runner;
       const [{ view }, { openSeconds }] = [readers, await readers.domain(signal)];
-      const since = await servedAt(head, {
+      const isSafe = await isFinalBeforeFreeze(head, openSeconds, {
         l1QueueEntryOf: (number) => view.entry(number, block, signal),
         delayOf: (number) => view.delay(number, block, signal),
       });
-      this.judged = { headHash, isSafe: since !== undefined && head.postedAt < since + openSeconds };
+      this.judged = { headHash, isSafe };
     }
     return this.judged.isSafe;
   }

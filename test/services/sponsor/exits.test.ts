@@ -30,7 +30,9 @@ describe("The sponsor's advances", () => {
   }
 
   it("stop if an old entry lets anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
-    expect([await maxWith(OPEN_SECONDS - 1n), await maxWith(OPEN_SECONDS)]).to.deep.equal([7n, 0n]);
+    // The next entry can count as up to 60 seconds older than this one.
+    const ages = [OPEN_SECONDS - 61n, OPEN_SECONDS - 60n, OPEN_SECONDS];
+    expect(await Promise.all(ages.map((age) => maxWith(age)))).to.deep.equal([7n, 0n, 0n]);
   });
 
   it("stop on a frozen rollup, and behind a batch that the follower has not found true", async () => {
