@@ -280,8 +280,9 @@ interface IRollup is IPayouts {
 
     /// @notice Commits to a fraud proof, which can be submitted two or more blocks later. The delay protects the
     /// prover's reward from front-running. Anyone can call this.
-    /// @dev The commitment covers the witness, so it can be made only by someone who is able to execute the segment.
-    /// Otherwise, a bot could commit to every segment in advance, and then copy a proof from the mempool.
+    /// @dev The commitment covers the witness, so that a bot cannot commit to every segment in advance and then copy a
+    /// proof from the mempool. This does not protect a predictable witness, such as the constant one of a segment that
+    /// touches no leaves.
     /// @param commitment `keccak256(abi.encode(batchHash, segment, witness, prover, salt))`.
     function commitProof(bytes32 commitment) external;
 

@@ -40,7 +40,8 @@ withSequencer(
     const what =
       `Pay ${show(amount)} to ${getAddress(exit.receiver)} now, and receive ${show(exit.amount)} when ` +
       `withdrawal ${index} is final. You lose the payment if it never becomes final. Its batch is ` +
-      `${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
+      `${(await rollup.isCertified(hash)) ? "" : "not "}certified. This command does not check that the batch is valid ` +
+      "or safe from a freeze, and a certificate guarantees neither";
     await submit(session, what, call);
     session.say("  When the batch is final, claim your payment with:");
     session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
