@@ -246,7 +246,8 @@ interface IValidatorRegistry is IAdmission {
     function revoke() external;
 
     /// @notice Makes the calling operator a member again, whether it was jailed or left voluntarily. It enters the
-    /// active set if there is room, and otherwise goes on standby. Only an inactive operator can call this.
+    /// active set if there is room, or if its bond is higher than the lowest active bond, whose operator then goes on
+    /// standby. Otherwise, the caller goes on standby. Only an inactive operator can call this.
     /// @dev Reverts with `WrongOperatorStatus` unless the caller is inactive, and with `ReturnTooLate` from 7 days
     /// after `inactiveSince`.
     function unjail() external;

@@ -178,6 +178,15 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _requireStatus(msg.sender, OperatorStatus.Inactive);
         uint256 deadline = closableAt(msg.sender);
         if (block.timestamp >= deadline) revert ReturnTooLate(block.timestamp, deadline);
+        // Returning ends the guardian's notice, so a set could be published before a separate call of `enterActiveSet`.
+        if (_activeCount() == MAX_ACTIVE_VALIDATORS) {
+            (address weakest, uint256 lowestBond) = _weakestActive();
+            if (DELEGATION.bondOf(msg.sender) > lowestBond) {
+                ++members;
+                _activate(msg.sender, weakest);
+                return;
+            }
+        }
         _enter(msg.sender);
     }
 
@@ -223,9 +232,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         }
 
         // Effect
-        if (weakest != address(0)) _setStatus(weakest, OperatorStatus.Standby);
-        _setStatus(operator, OperatorStatus.Active);
-        _updateActiveSet(_operators[weakest].signer, _operators[operator].signer);
+        _activate(operator, weakest);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -465,6 +472,13 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (entering != address(0)) signers[next] = entering;
         _activeSet = SignerSet.store(signers);
         _latest.changed = true;
+    }
+
+    /// @dev Moves `operator` into the active set, and `weakest` to standby unless it is the zero address.
+    function _activate(address operator, address weakest) private {
+        if (weakest != address(0)) _setStatus(weakest, OperatorStatus.Standby);
+        _setStatus(operator, OperatorStatus.Active);
+        _updateActiveSet(_operators[weakest].signer, _operators[operator].signer);
     }
 
     function _deactivate(address account, Absence absence) private {

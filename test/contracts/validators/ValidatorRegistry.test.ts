@@ -636,11 +636,35 @@ describe("ValidatorRegistry", () => {
       expect(await registry.nextActiveSetCandidate()).to.equal(others[1]!.address);
       // The returning operator finds no free seat, and takes one by its bond.
       await registry.connect(members[0]!.account).unjail();
-      expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.standby);
-      expect(await registry.nextActiveSetCandidate()).to.equal(members[0]!.address);
-      await registry.enterActiveSet(members[0]!.address);
+      expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.active);
       expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.standby);
+      expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
     });
+
+    for (const [title, bond, returns] of [
+      ["takes a jailed operator's seat back from a lower bond before a set can be published", 79n, true],
+      ["leaves a jailed operator's seat to an equal bond, which is a known issue", 80n, false],
+      ["leaves a jailed operator's seat to a higher bond", 81n, false],
+    ] as const) {
+      it(`${title} [VAL-4]`, async () => {
+        const fixture = await loadFixture(deployFull);
+        const { registry, gateway, members, others } = fixture;
+        const [jailed, other] = [members[20]!, others[0]!];
+        await admit(fixture, other);
+        await setBond(fixture, other, bond);
+        await time.increase(INTERVAL);
+        await registry.jail(jailed.address);
+        await registry.enterActiveSet(other.address);
+        await registry.connect(jailed.account).unjail();
+        await registry.publishEpoch();
+
+        const [active, standby] = returns ? ([jailed, other] as const) : ([other, jailed] as const);
+        const keys = [...members.slice(0, 20), active].map(({ key }) => key);
+        expect(await gateway.signersOf(2)).to.deep.equal(addresses(keys));
+        expect((await registry.operatorOf(standby.address)).status).to.equal(STATUS.standby);
+        expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS + 1);
+      });
+    }
 
     it("keeps the seats ascending by key, whoever comes and goes [VAL-1]", async () => {
       const { registry, members } = await loadFixture(deployPublished);

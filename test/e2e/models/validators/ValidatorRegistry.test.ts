@@ -351,6 +351,8 @@ describe("ValidatorRegistry against a model", () => {
           const late = next >= operator.since + RETURN ? "ReturnTooLate" : undefined;
           const error = operator.status === STATUS.inactive ? late : "WrongOperatorStatus";
           if (!(await attempt(() => as(operator).unjail(), error))) return false;
+          const weakest = model.activeSet.length === MAX_ACTIVE_VALIDATORS ? model.weakest : undefined;
+          if (weakest !== undefined && bondOf(operator) > bondOf(weakest)) weakest.status = STATUS.standby;
           model.enter(operator);
           return true;
         },
