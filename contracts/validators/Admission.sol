@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IAdmission, Proposal} from "./IAdmission.sol";
 
 /// @title Admission
 /// @notice Implements the proposals and votes by which existing validators admit new ones. See `IAdmission`.
 /// @dev The inheriting registry defines who is a candidate or a member, keeps `members` up to date, and counts the
-/// jailed operators.
+/// inactive operators.
 abstract contract Admission is IAdmission {
     uint256 private constant BPS = 10_000;
     /// @dev The bounds of the admission threshold, in basis points of the electorate. Votes must exceed the
@@ -96,8 +97,10 @@ abstract contract Admission is IAdmission {
 
     /// @inheritdoc IAdmission
     function electorate() public view returns (uint256) {
-        // With so few members no signer set can be published, so absent operators must not block their replacement.
-        return members < MIN_ELECTORATE ? MIN_ELECTORATE : members + _jailedCount();
+        // With so few members no signer set can be published, so jailed operators must not block their replacement.
+        // Operators that left are counted here, because they could otherwise cause the shortage and then come back.
+        if (members + _revokedCount() < MIN_ELECTORATE) return MIN_ELECTORATE;
+        return Math.max(MIN_ELECTORATE, members + _jailedCount());
     }
 
     /// @inheritdoc IAdmission
@@ -122,6 +125,9 @@ abstract contract Admission is IAdmission {
 
     /// @dev Returns the number of operators that are inactive because they were jailed.
     function _jailedCount() internal view virtual returns (uint256);
+
+    /// @dev Returns the number of operators that are inactive because they left voluntarily.
+    function _revokedCount() internal view virtual returns (uint256);
 
     function _joinsWithoutVote(address account) internal view virtual returns (bool);
 

@@ -71,7 +71,8 @@ interface IAdmission {
     function presentVotes(address candidate) external view returns (uint256);
 
     /// @notice Returns the number of operators to which the admission threshold is applied. This is the number of
-    /// members plus that of the jailed operators that have not been closed. With fewer than 4 members, it is 4.
+    /// members plus that of the jailed operators that have not been closed, and at least 4. It is exactly 4 while
+    /// fewer than 4 operators are members or are inactive because they left voluntarily.
     function electorate() external view returns (uint256);
 
     /// @notice Returns the smallest number of votes that exceeds `ADMISSION_BPS` of the electorate, or 0 if `candidate`

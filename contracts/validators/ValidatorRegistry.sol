@@ -403,12 +403,16 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return _inactiveCount[Absence.Missed] + _inactiveCount[Absence.Jailed];
     }
 
+    function _revokedCount() internal view override returns (uint256) {
+        return _inactiveCount[Absence.Revoked];
+    }
+
     /// @dev After the launch, a genesis operator skips the vote only if fewer operators than `MIN_ELECTORATE` remain.
     /// Operators that can still return are counted, because they could otherwise leave, let it in, and come back.
     function _joinsWithoutVote(address account) internal view override returns (bool) {
         if (!NODES.isGenesisOperator(account)) return false;
         if (_latest.epoch == 0 || block.timestamp < genesisEndsAt) return true;
-        return members + _jailedCount() + _inactiveCount[Absence.Revoked] < MIN_ELECTORATE;
+        return members + _jailedCount() + _revokedCount() < MIN_ELECTORATE;
     }
 
     function _setSigner(address signer, bytes calldata consent) private {

@@ -191,6 +191,38 @@ describe("Admission", () => {
       expect(await counts()).to.deep.equal([4n, 4n]);
     });
 
+    /** Of eight operators, four are jailed, one has left, and the other three have voted for the candidate. */
+    async function deployShortage(): Promise<RegistryFixture & { candidate: Member }> {
+      const fixture = await deployRegistry({ genesis: 8, others: 1 });
+      const { registry, members, others, admin } = fixture;
+      const candidate = others[0]!;
+      for (const member of [...members, candidate]) await register(registry, member);
+      await registry.setLiveness(admin);
+      for (const { address } of members.slice(4)) await registry.jailMissing(address);
+      await registry.connect(members[3]!.account).revoke();
+      await voteBy(fixture, members.slice(0, 3), candidate);
+      return { ...fixture, candidate };
+    }
+
+    it("keeps jailed operators when members step aside until three remain [VAL-3]", async () => {
+      const { registry, candidate } = await loadFixture(deployShortage);
+      await expect(registry.admit(candidate.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(candidate.address, 3, 4);
+      expect(await registry.electorate()).to.equal(7);
+    });
+
+    it("lets three members admit a fourth once the operator that left is closed [VAL-3]", async () => {
+      const fixture = await loadFixture(deployShortage);
+      const { registry, members, candidate } = fixture;
+      await time.increase(RETURN + VOTING);
+      await registry.close(members[3]!.address);
+      await registry.connect(candidate.account).propose();
+      await voteBy(fixture, members.slice(0, 3), candidate);
+      await registry.admit(candidate.address);
+      await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
+    });
+
     it("loses a jailed operator when it is closed, and no earlier", async () => {
       const { registry, members } = await loadFixture(deployCandidate);
       await registry.jail(members[0]!.address);

@@ -155,7 +155,8 @@ class Model {
 
   get electorate(): number {
     const { length } = this.members;
-    return length < 4 ? 4 : length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length;
+    if (length + this.inactiveFor(ABSENCE.revoked).length < 4) return 4;
+    return Math.max(4, length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length);
   }
 
   joinsWithoutVote({ genesis }: ModelOperator, time: bigint): boolean {
