@@ -18,6 +18,12 @@ withSafeParam(task("council:cancel-all", "Cancels every call that an account has
     const session = await openSession(hre, args);
     const { accessManager: manager, deploymentFile } = await openDeployment(session);
     const by = await session.account("by", args.by ?? deploymentFile.roleMembers?.multisig ?? "");
+    if (args.by !== undefined) {
+      session.say(
+        "This cancels only calls that are scheduled in the access manager. A governance proposal without any, " +
+          "such as a grant, stays queued. The guardian can cancel it.",
+      );
+    }
     const data = manager.interface.encodeFunctionData("cancelAll", [by]);
     return actAsCouncil(session, args, manager, { what: `Cancel every call that ${by} has scheduled`, data });
   });
