@@ -41,7 +41,7 @@ interface IEmission {
 
     /// @notice Changes the amount that a future phase releases. Requires the `PARAMETERS` role. The governor can hold
     /// that role, and the guardian can cancel the scheduled call. In the last 180 days before a phase begins, it can
-    /// only be reset to its default amount, so there is always time to undo a change.
+    /// only be reset to its default amount, and only if the budget allows it.
     /// @dev Reverts with `UnknownPhase` if the phase does not exist, with `PhaseBegun` once it has started, with
     /// `NoticeTooShort` for any other amount than the default in those 180 days, and with `BudgetExceeded` if all
     /// phases together would exceed `BUDGET`.
