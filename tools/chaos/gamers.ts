@@ -91,7 +91,7 @@ export class Gamers {
     seed: number,
     signal: AbortSignal,
   ): Promise<Gamers> {
-    const { home, sequencer } = network;
+    const { home, sequencerUrl } = network;
     const { rollup: contracts } = home.deployment;
     if (contracts === undefined) throw new Error("the local network has no layer 2");
     const venue = {
@@ -99,7 +99,7 @@ export class Gamers {
       rollup: await contracts.rollup.getAddress(),
       vault: await contracts.vault.getAddress(),
     };
-    const gamers = new Gamers(network, journal, payer, venue, sequencer.url, seed);
+    const gamers = new Gamers(network, journal, payer, venue, sequencerUrl, seed);
     await within(START_MS, signal, (limited) => gamers.open(limited));
     return gamers;
   }

@@ -8,19 +8,31 @@ import type { LocalChains, LocalNetwork, LocalNetworkOptions } from "../../devne
 import { freePort } from "../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerProcess";
 import { placeSafeContracts } from "../../devnet/safeContracts";
+import { until } from "../../devnet/site/passTime";
 import { createLinkedToken } from "../../devnet/tokens";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { launch } from "../../services/supervisor/launch";
 import { SERVICES, servicesOf } from "../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
 import type { Tokens } from "./actors/messenger";
+import { SequencerPair } from "./failover/sequencerPair";
+import { startSharedLog, type SharedLog } from "./failover/sharedLog";
+
+/** The name of the sequencer's service. With a standby, its processes are `sequencer-1` and `sequencer-2`. */
+export const SEQUENCER = "sequencer";
 
 /**
  * A local network that includes a site. Each service runs in its own process, so it has its own RPC endpoints and log,
  * and can be restarted independently.
  */
 export interface ChaosNetwork extends LocalNetwork {
-  readonly sequencer: RelayerProcess;
-  /** All services of the site, including the sequencer. */
+  /** The URL of the only sequencer, or of the reverse proxy that passes connections to the leader. */
+  readonly sequencerUrl: string;
+  readonly sequencers: readonly RelayerProcess[];
+  /** The two sequencers. Both this and `postgres`, the URL of their database, are set only in a run with a standby. */
+  readonly pair: SequencerPair | undefined;
+  readonly postgres: string | undefined;
+  /** The site's services other than the sequencer. */
   readonly services: readonly RelayerProcess[];
   readonly site: SiteConfig;
   /** URL of the web server. */
@@ -34,20 +46,30 @@ type Options = LocalNetworkOptions & { readonly sitePort: number };
  * Starts the chains, the relayers and a site, and resolves when all of them respond. If startup fails, anything that
  * was already started stops when this process exits.
  */
-export async function startChaosNetwork(given: LocalNetworkOptions, signal: AbortSignal): Promise<ChaosNetwork> {
+export async function startChaosNetwork(
+  given: LocalNetworkOptions & { readonly standby: boolean },
+  signal: AbortSignal,
+): Promise<ChaosNetwork> {
   const options = { ...given, sitePort: await freePort() };
+  const shared = given.standby ? await startSharedLog(options.sitePort) : undefined;
   const deployed = await deployLocalNetwork(options);
   const gold = await createLinkedToken(deployed, "GOLD", "Game Gold");
   const frost = await createLinkedToken(deployed, "FROST", "Frozen Gold");
   await (await frost.remote.pause()).wait();
   await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
-  const [network, { site, services }] = await Promise.all([deployed.start(), startSite(deployed, options, signal)]);
+  const [network, started] = await Promise.all([deployed.start(), startSite(deployed, options, shared, signal)]);
+  const { site, sequencers, services } = started;
+  const sequencerUrl = site.web.sequencer;
+  const pair = sequencers.length === 2 ? new SequencerPair(sequencers) : undefined;
+  if (pair !== undefined) await until("a leader and a standby", async () => (await pair.roles()) !== undefined);
+  const api = new SequencerApi(sequencerUrl, fetch);
+  await until("the sequencer", async () => (await api.info().catch(() => undefined)) !== undefined);
   return {
-    ...{ ...network, site, services, origin: urlOf(site.web), tokens: { gold, frost } },
-    sequencer: services.find(({ name }) => name === "sequencer") as RelayerProcess,
+    ...{ ...network, ...started, origin: urlOf(site.web), tokens: { gold, frost } },
+    ...{ sequencerUrl, pair, postgres: shared?.postgres },
     async stop() {
-      await Promise.all(services.map((service) => service.stop()));
-      await network.stop();
+      await Promise.all([...sequencers, ...services].map((service) => service.stop()));
+      await Promise.all([network.stop(), shared?.stop()]);
     },
   };
 }
@@ -56,30 +78,45 @@ export async function startChaosNetwork(given: LocalNetworkOptions, signal: Abor
  * Starts each service of the site in its own process. The configuration sets only chains, keys, ports, a proxy and
  * an easy proof of work, so all limits and timings are the defaults for a public site.
  */
-async function startSite(deployed: LocalChains, options: Options, signal: AbortSignal) {
+async function startSite(deployed: LocalChains, options: Options, shared: SharedLog | undefined, signal: AbortSignal) {
   const { directory, preload, onProgress } = options;
   const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"], tokenDifficulty: 1 } };
   for (const name of ["sequencer", "sponsor", "keeper"] as const) {
     parts[name] = { sender: { privateKey: (deployed.home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
   }
   for (const name of Object.keys(SERVICES)) {
-    parts[name] = { ...parts[name], port: name === "sequencer" ? options.sitePort : await freePort() };
+    parts[name] = { ...parts[name], port: name === SEQUENCER ? options.sitePort : await freePort() };
   }
-  const fileOf = async (name: string): Promise<string> => {
+  if (shared !== undefined) parts.sequencer = { ...parts.sequencer, postgres: shared.postgres, url: shared.url };
+  const fileOf = async (name: string, own: object = {}): Promise<string> => {
     const chains = (["home", "remote"] as const).map(async (key) => ({
       ...(await chainFile(name, deployed[key], options)),
       ...{ ...LOCAL.chains.names[key], walletRpc: deployed[key].node.url },
     }));
-    return stringify({ directory, chains: await Promise.all(chains), ...parts });
+    return stringify({ directory, chains: await Promise.all(chains), ...parts, ...own });
   };
   const path = join(directory, "site.yaml");
   writeFileSync(path, await fileOf("site"));
   const site = loadSiteConfig(path);
   await launch(site, onProgress, signal);
-  const starting = servicesOf(site).map(async ({ name, ...server }) => {
-    const place = { name, url: urlOf(server), directory: join(directory, name), preload };
+  const start = async (service: string, name: string, url: string, own?: object): Promise<RelayerProcess> => {
+    const place = { name, url, directory: join(directory, name), preload };
     mkdirSync(place.directory, { recursive: true });
-    return startRelayerProcess(await fileOf(name), place, "site", [name]);
-  });
-  return { site, services: await Promise.all(starting) };
+    return startRelayerProcess(await fileOf(name, own), place, "site", [service]);
+  };
+  // As on separate machines, each sequencer of a pair has its own data directory, and the site's token secret.
+  const startPaired = (name: string, port: number): Promise<RelayerProcess> =>
+    start(SEQUENCER, name, `http://127.0.0.1:${port}`, {
+      directory: join(directory, name),
+      tokenSecretFile: site.tokenSecretFile,
+      sequencer: { ...parts.sequencer, port },
+    });
+  const others = servicesOf(site).filter(({ name }) => name !== SEQUENCER);
+  const [sequencers, services] = await Promise.all([
+    shared === undefined
+      ? Promise.all([start(SEQUENCER, SEQUENCER, site.web.sequencer)])
+      : Promise.all([startPaired("sequencer-1", shared.ports[0]), startPaired("sequencer-2", shared.ports[1])]),
+    Promise.all(others.map(({ name, ...server }) => start(name, name, urlOf(server)))),
+  ]);
+  return { site, sequencers, services };
 }

@@ -3,7 +3,7 @@ import { join, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet } from "ethers";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../../devnet/network";
+import { ACCOUNTS, type LocalChain } from "../../devnet/network";
 import { INTERRUPTED, runAndExit } from "../../devnet/runAndExit";
 import { until } from "../../devnet/site/passTime";
 import { useFastKeccak } from "../../runtime/fastKeccak";
@@ -20,7 +20,7 @@ import { Gamers } from "./gamers";
 import { Journal } from "./journal";
 import { LaneFiller } from "./actors/laneFiller";
 import { Messenger, deployReceivers } from "./actors/messenger";
-import { startChaosNetwork } from "./network";
+import { SEQUENCER, startChaosNetwork, type ChaosNetwork } from "./network";
 import { readOptions, type ChaosOptions } from "./options";
 import { scheduleOf } from "./schedule";
 import { settle } from "./settle";
@@ -32,7 +32,7 @@ import { Supervisor } from "./supervisor";
 /**
  * Entry point of `npm run chaos`. It starts two chains, four relayers and a site, and generates traffic while it kills
  * processes, injects false RPC responses and causes reorgs. It then waits for all pending work to settle and audits
- * both chains. `--minutes` sets the duration, and `--seed` reproduces an earlier run.
+ * both chains. `--minutes` sets the duration, `--seed` reproduces an earlier run, and `--standby` adds failovers.
  */
 const DIRECTORY = resolve(__dirname, "../../.data/chaos");
 const OPERATORS = 4;
@@ -56,8 +56,9 @@ async function main(signal: AbortSignal): Promise<void> {
   // Use the fast hash implementation, because the RPC proxies of all processes run in this process.
   await useFastKeccak();
   const options = readOptions(process.argv.slice(2));
-  const { minutes, seed } = options;
-  say(`seed ${seed}, ${minutes} minutes: npm run chaos -- --minutes ${minutes} --seed ${seed} repeats this run`);
+  const { minutes, seed, standby } = options;
+  const flags = `--minutes ${minutes} --seed ${seed}${standby ? " --standby" : ""}`;
+  say(`seed ${seed}, ${minutes} minutes: npm run chaos -- ${flags} repeats this run`);
   const passed = await run(options, signal).catch((error: unknown) => {
     if (signal.aborted) return undefined;
     throw error;
@@ -68,7 +69,7 @@ async function main(signal: AbortSignal): Promise<void> {
 }
 
 async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean> {
-  const { seed, minutes } = options;
+  const { seed, minutes, standby } = options;
   const quit = (): never => process.exit(INTERRUPTED);
   signal.addEventListener("abort", quit);
   const endpoints = new Endpoints();
@@ -83,13 +84,14 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       endpointsOf: (name, chain) => endpoints.make(name, chain),
       preload: resolve(__dirname, "preload.ts"),
       onProgress: say,
+      standby,
     },
     signal,
   );
   const ending = new AbortController();
   try {
     signal.removeEventListener("abort", quit);
-    const { sequencer, relayers, services, tokens, home, remote } = network;
+    const { sequencers, pair, relayers, services, tokens, home, remote } = network;
     await until("the site", async () => (await fetch(`${urlOf(network.site.sponsor.relayer.api)}/ready`)).ok);
     say(`site: ${network.origin}`);
     const created = await Promise.all([tokens.gold, tokens.frost].map(({ home: qsc }) => qsc.totalSupply()));
@@ -112,7 +114,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     };
     const messenger = new Messenger(network, tokens, receivers, actors, seed);
     const forger = new Forger(network, actorOf(home, FORGER), burners.session);
-    const supervisor = new Supervisor([...relayers, ...services]);
+    const supervisor = new Supervisor([...relayers, ...sequencers, ...services]);
     const fillers = { home: actorOf(home, FILLER), remote: actorOf(remote, FILLER) };
     const stranger = new Stranger(actorOf(home, STRANGER), relayers);
     const filler = await LaneFiller.prepare(network, fillers, endpoints, stranger);
@@ -123,8 +125,9 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     await disturber.calm();
     const schedule = scheduleOf(seed, minutes * MINUTE_MS, {
       relayers: relayers.map(({ name }) => name),
-      sequencer: sequencer.name,
-      services: services.filter((service) => service !== sequencer).map(({ name }) => name),
+      sequencer: SEQUENCER,
+      hasStandby: standby,
+      services: services.map(({ name }) => name),
     });
     say(`${schedule.length} disturbances in ${minutes} minutes`);
 
@@ -156,6 +159,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     await supervisor.allRun(RESTART_MS);
     await admitting;
     for (const exit of gamers.offered) promises.add("exit", `${exit.index}, payments`, 1, () => gamers.timesPaid(exit));
+    if (pair !== undefined) promises.add("standby", "is ready", true, async () => (await pair.roles()) !== undefined);
     const settled = await settle({ network, messenger, gamers, promises, say }, signal);
     ending.abort();
     await Promise.all([watching, telling]);
@@ -218,13 +222,13 @@ function actorOf(chain: LocalChain, index: number): Actor {
 /** Prints a line of progress every few seconds. */
 async function tell(
   {
-    network: { home, remote, sequencer },
+    network: { home, remote, sequencerUrl },
     messenger,
     journal,
     disturber,
     forger,
   }: {
-    readonly network: LocalNetwork;
+    readonly network: ChaosNetwork;
     readonly messenger: Messenger;
     readonly journal: Journal;
     readonly disturber: Disturber;
@@ -232,7 +236,7 @@ async function tell(
   },
   signal: AbortSignal,
 ): Promise<void> {
-  const api = new SequencerApi(sequencer?.url ?? "", fetch);
+  const api = new SequencerApi(sequencerUrl, fetch);
   const laneOf = async (from: LocalChain, to: LocalChain): Promise<string> => {
     const [out, into] = await Promise.all([
       from.deployment.gateway.laneState(to.node.chainId),

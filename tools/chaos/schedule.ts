@@ -16,8 +16,10 @@ export type Disturbance =
    * previous restart.
    */
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
-  /** Kills the sequencer and keeps it down for longer than the turn time limit of a fast game. */
+  /** Kills the sequencer and any standby, and keeps them down for longer than the turn time limit of a fast game. */
   | { readonly kind: "outage"; readonly victim: string; readonly downMs: number }
+  /** Kills or pauses the leading sequencer until its standby has taken over. */
+  | { readonly kind: "failover"; readonly by: "kill" | "halt" }
   /** Kills the file server while it is writing the blocks of an upload. */
   | { readonly kind: "cutUpload"; readonly victim: string; readonly downMs: number }
   /** Floods the rollup's L1 queue with forced transactions. */
@@ -66,7 +68,9 @@ export interface Planned {
 /** Names of the processes that faults can be injected into. */
 export interface Cast {
   readonly relayers: readonly string[];
+  /** With a standby, this name stands for the process that leads when a fault is injected. */
   readonly sequencer: string;
+  readonly hasStandby?: boolean;
   /** The site's services other than the sequencer. */
   readonly services: readonly string[];
 }
@@ -163,8 +167,15 @@ function tracksOf(cast: Cast): readonly Track[] {
     threadTrack(cast),
     ...layer2Tracks(cast),
     ...siteTracks(cast),
+    ...(cast.hasStandby === true ? FAILOVER_TRACKS : []),
   ];
 }
+
+/** The leader is first killed before the first outage and paused after it, so a run of two minutes has both. */
+const FAILOVER_TRACKS: readonly Track[] = [
+  { everyMs: [140_000, 200_000], fromMs: 5_000, draw: () => ({ kind: "failover", by: "kill" }) },
+  { everyMs: [180_000, 240_000], fromMs: 110_000, draw: () => ({ kind: "failover", by: "halt" }) },
+];
 
 function siteTracks({ services }: Cast): readonly Track[] {
   const all = ["indexer", "sponsor", "keeper", "files"];
@@ -367,6 +378,8 @@ export function nameOf(disturbance: Disturbance): string {
     case "outage":
     case "cutUpload":
       return `${disturbance.kind} ${disturbance.victim}`;
+    case "failover":
+      return `failover by ${disturbance.by}`;
     case "clockStep":
       return `clock ${Math.round(disturbance.byMs / 1_000)} s ${disturbance.victim}`;
     case "reorg":

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import type { LocalNetwork } from "../../devnet/network";
+import type { ChaosNetwork } from "./network";
 import type { Gamers } from "./gamers";
 import type { Messenger } from "./actors/messenger";
 import type { Promises } from "./site/promises";
@@ -23,7 +23,7 @@ export async function settle(
     promises,
     say,
   }: {
-    readonly network: LocalNetwork;
+    readonly network: ChaosNetwork;
     readonly messenger: Messenger;
     readonly gamers: Gamers;
     readonly promises: Promises;
@@ -53,7 +53,7 @@ export async function settle(
 }
 
 async function onTheWay(
-  { home, remote, sequencer }: LocalNetwork,
+  { home, remote, sequencerUrl }: ChaosNetwork,
   messenger: Messenger,
   gamers: Gamers,
   signal: AbortSignal,
@@ -75,7 +75,7 @@ async function onTheWay(
     const unclaimed = await messenger.reclaimAll(signal);
     if (unclaimed > 0) left.push(`${unclaimed} failed exchanges were not taken back`);
   }
-  const { pending, sealed, posted, certified } = await new SequencerApi(sequencer?.url ?? "", fetch).info();
+  const { pending, sealed, posted, certified } = await new SequencerApi(sequencerUrl, fetch).info();
   if (pending.transactions > 0) left.push(`${pending.transactions} transactions of layer 2 wait for a batch`);
   if (posted < sealed) left.push(`batch ${sealed} is sealed, ${posted} is posted`);
   if (certified < posted) left.push(`batch ${posted} is posted, ${certified} is certified`);

@@ -18,16 +18,30 @@ export class Supervisor {
    * Runs an action with exclusive access to a process. Returns false without running it if the process is unknown or
    * busy with another action.
    */
-  async alone(name: string, action: (process: RelayerProcess) => Promise<void>): Promise<boolean> {
-    const process = this.processes.find((one) => one.name === name);
-    if (process === undefined || this.busy.has(name)) return false;
-    this.busy.add(name);
+  alone(name: string, action: (process: RelayerProcess) => Promise<void>): Promise<boolean> {
+    return this.together([name], ([process]) => action(process as RelayerProcess));
+  }
+
+  /** Does the same as `alone` for several processes. It takes either all of them or none. */
+  async together(
+    names: readonly string[],
+    action: (processes: readonly RelayerProcess[]) => Promise<void>,
+  ): Promise<boolean> {
+    const free = this.processes.filter(({ name }) => names.includes(name) && !this.busy.has(name));
+    if (free.length < names.length) return false;
+    for (const name of names) this.busy.add(name);
     try {
-      await action(process);
+      await action(free);
     } finally {
-      this.busy.delete(name);
+      for (const name of names) this.busy.delete(name);
     }
     return true;
+  }
+
+  /** Kills a process. If it has already exited, that is recorded, because `watch` does not check busy processes. */
+  async kill(process: RelayerProcess): Promise<void> {
+    if (process.isRunning()) await process.kill();
+    else this.deaths.push(process.name);
   }
 
   /**

@@ -341,6 +341,13 @@ describe("the audit of processes", () => {
     expect(processes({ errors })).to.have.lengthOf(1);
   });
 
+  it("explains a rejected posting in both sequencers of a pair, and in no other process", () => {
+    const found = (name: string, invalidBatches: number) =>
+      processes({ errors: new Map([[`${name}: ${MESSAGES.failed} POSTING_REJECTED`, 1]]), invalidBatches }).length;
+    expect([found("sequencer-1", 1), found("sequencer-2", 1)]).to.deep.equal([0, 0]);
+    expect([found("sequencer-2", 0), found("operator-1", 1)]).to.deep.equal([1, 1]);
+  });
+
   it("takes an error for explained only by what was done to whoever said it", () => {
     const said = "part failed, retrying PROOF_INVALID";
     const errors = new Map([[`operator-1: ${said}`, 3]]);

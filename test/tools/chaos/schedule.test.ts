@@ -61,6 +61,16 @@ describe("the schedule of a chaos run", () => {
     expect(new Set(schedule.map(({ disturbance }) => nameOf(disturbance).split(" ")[0]))).to.include("reorg");
   });
 
+  it("kills and pauses the leader within two minutes if there is a standby, and changes nothing else", () => {
+    for (let seed = 0; seed < 20; seed++) {
+      const planned = scheduleOf(seed, 120_000, { ...CAST, hasStandby: true });
+      const ways = planned.flatMap(({ disturbance }) => (disturbance.kind === "failover" ? [disturbance.by] : []));
+      expect(ways).to.deep.equal(["kill", "halt"]);
+      const others = planned.filter(({ disturbance }) => disturbance.kind !== "failover");
+      expect(textOf(others)).to.equal(textOf(scheduleOf(seed, 120_000, CAST)));
+    }
+  });
+
   it("undoes a few blocks at a time, and steps clocks by an hour at most, in both directions", () => {
     const depths = ofKind("reorg").map(({ depth }) => depth);
     expect(Math.min(...depths)).to.be.at.least(1);
@@ -107,7 +117,11 @@ describe("the options of a chaos run", () => {
     const { minutes, seed } = readOptions([]);
     expect(minutes).to.equal(2);
     expect(seed).to.satisfy(Number.isInteger);
-    expect(readOptions(["--minutes", "0.5", "--seed", "12"])).to.deep.equal({ minutes: 0.5, seed: 12 });
+    expect(readOptions(["--minutes", "0.5", "--seed", "12"])).to.deep.equal({ minutes: 0.5, seed: 12, standby: false });
+  });
+
+  it("include a standby on request", () => {
+    expect(readOptions(["--standby"]).standby).to.equal(true);
   });
 
   it("are refused where they are no numbers in range, or others", () => {

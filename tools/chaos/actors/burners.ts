@@ -63,21 +63,21 @@ export class Burners {
   }
 
   private static async open(
-    { home, sequencer }: LocalNetwork,
+    { home, sequencerUrl }: LocalNetwork,
     deposits: "one" | "each",
     seed: number,
     signal: AbortSignal,
   ): Promise<Burners> {
     const { rollup: contracts, games } = home.deployment;
-    if (contracts === undefined || games === undefined || sequencer === undefined) {
+    if (contracts === undefined || games === undefined || sequencerUrl === undefined) {
       throw new Error("the local network has no layer 2");
     }
     const stranger = home.account(ACCOUNTS.issuer);
     const [rollup, vault] = await Promise.all([contracts.rollup.getAddress(), contracts.vault.getAddress()]);
     const domain = { chainId: BigInt(home.node.chainId), rollup };
     const client = new RollupClient({ ...domain, vault }, home.provider);
-    const api = new SequencerApi(sequencer.url, fetch);
-    const apiFrom = (number: number) => new SequencerApi(sequencer.url, fetchFrom(`198.51.100.${number}`));
+    const api = new SequencerApi(sequencerUrl, fetch);
+    const apiFrom = (number: number) => new SequencerApi(sequencerUrl, fetchFrom(`198.51.100.${number}`));
     const until = async <Value>(ask: () => Promise<Value | undefined>): Promise<Value> => {
       for (;;) {
         const found = await ask();

@@ -6,7 +6,7 @@ import { toQuantity, parseUnits } from "ethers";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { Random } from "../../../test/support/random";
 import { commandValidators, rosterOf } from "../../../devnet/bsc/roster";
-import type { LocalChain, LocalNetwork } from "../../../devnet/network";
+import type { LocalChain } from "../../../devnet/network";
 import { betweenBlocks } from "../../../devnet/nodes/nodes";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
 import type { Fault } from "../../../test/support/endpoints/faultyEndpoint";
@@ -18,6 +18,7 @@ import type { Forger } from "./forger";
 import { Invention } from "../invention";
 import { laneBetween } from "../laneHistory";
 import type { LaneFiller } from "./laneFiller";
+import { SEQUENCER, type ChaosNetwork } from "../network";
 import { nameOf, type ChainName, type Disturbance, type Planned, type PlannedFault } from "../schedule";
 import type { Supervisor } from "../supervisor";
 
@@ -80,7 +81,7 @@ export class Disturber {
   private readonly running = new Set<Promise<void>>();
 
   constructor(
-    private readonly network: LocalNetwork,
+    private readonly network: ChaosNetwork,
     private readonly endpoints: Endpoints,
     private readonly supervisor: Supervisor,
     private readonly forger: Forger,
@@ -118,19 +119,30 @@ export class Disturber {
     }
   }
 
-  private async perform(disturbance: Disturbance, signal: AbortSignal): Promise<void> {
+  /** Directs a disturbance of the sequencer at the leader, if there are two. An outage applies to both. */
+  private async aim(planned: Disturbance): Promise<Disturbance> {
+    const { pair } = this.network;
+    if (pair === undefined || !("victim" in planned) || planned.victim !== SEQUENCER) return planned;
+    return planned.kind === "outage" ? planned : { ...planned, victim: (await pair.leaseHolder()).name };
+  }
+
+  /** Returns the names of the processes that a disturbance affects. A disturbed chain affects all of them. */
+  private victimsOf(disturbance: Disturbance): readonly string[] {
+    if (disturbance.kind === "outage") return this.network.sequencers.map(({ name }) => name);
+    return "victim" in disturbance ? [disturbance.victim] : this.supervisor.processes.map(({ name }) => name);
+  }
+
+  private record(disturbance: Disturbance, victims: readonly string[]): void {
+    this.done.set(disturbance.kind, (this.done.get(disturbance.kind) ?? 0) + 1);
+    this.latest.push(nameOf(disturbance));
+    for (const name of victims) this.suffered.set(name, (this.suffered.get(name) ?? new Set()).add(disturbance.kind));
+  }
+
+  private async perform(planned: Disturbance, signal: AbortSignal): Promise<void> {
+    const disturbance = await this.aim(planned);
     // Aborting ends the wait early; the disturbance is still undone.
     const wait = (ms: number): Promise<void> => delay(ms, undefined, { signal }).catch(() => undefined);
-    const count = (): void => {
-      this.done.set(disturbance.kind, (this.done.get(disturbance.kind) ?? 0) + 1);
-      this.latest.push(nameOf(disturbance));
-      // A disturbed chain affects every process.
-      const victims =
-        "victim" in disturbance ? [disturbance.victim] : this.supervisor.processes.map(({ name }) => name);
-      for (const name of victims) {
-        this.suffered.set(name, (this.suffered.get(name) ?? new Set()).add(disturbance.kind));
-      }
-    };
+    const count = (): void => this.record(disturbance, this.victimsOf(disturbance));
     switch (disturbance.kind) {
       case "kill":
       case "halt":
@@ -138,6 +150,10 @@ export class Disturber {
       case "outage":
       case "cutUpload":
         return this.keepDown(disturbance, wait, count, signal);
+      case "failover": {
+        const onBegin = (leader: string): void => this.record(disturbance, [leader]);
+        return this.network.pair?.failOver(disturbance.by, { supervisor: this.supervisor, wait, onBegin, signal });
+      }
       case "flood":
         count();
         return this.alone("queue", () => this.flooder.flood(signal));
@@ -225,23 +241,24 @@ export class Disturber {
   }
 
   /**
-   * Kills a process and restarts it after a delay. These disturbances are too rare to skip, so this first waits for any
-   * other disturbance of the process to end.
+   * Kills the victims and restarts them after a delay. These disturbances are too rare to skip, so this first waits for
+   * any other disturbance of those processes to end.
    */
   private async keepDown(
-    { kind, victim, downMs }: Extract<Disturbance, { readonly kind: "outage" | "cutUpload" }>,
+    disturbance: Extract<Disturbance, { readonly kind: "outage" | "cutUpload" }>,
     wait: (ms: number) => Promise<void>,
     count: () => void,
     signal: AbortSignal,
   ): Promise<void> {
-    const outage = async (process: RelayerProcess): Promise<void> => {
-      if (kind === "cutUpload") await blockStored(process);
+    const { supervisor } = this;
+    const outage = async (victims: readonly RelayerProcess[]): Promise<void> => {
+      if (disturbance.kind === "cutUpload") await Promise.all(victims.map(blockStored));
       count();
-      if (process.isRunning()) await process.kill();
-      await wait(downMs);
-      if (!signal.aborted) await this.supervisor.start(process);
+      await Promise.all(victims.map((victim) => supervisor.kill(victim)));
+      await wait(disturbance.downMs);
+      if (!signal.aborted) await Promise.all(victims.map((victim) => supervisor.start(victim)));
     };
-    while (!signal.aborted && !(await this.supervisor.alone(victim, outage))) await wait(POLL_MS);
+    while (!signal.aborted && !(await supervisor.together(this.victimsOf(disturbance), outage))) await wait(POLL_MS);
   }
 
   private async crashThread(

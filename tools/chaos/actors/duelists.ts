@@ -75,14 +75,14 @@ export class Duelists {
    * Creates the pairs, and deposits funds for every player.
    * @param game The tic-tac-toe game, listed in BNB.
    */
-  static async start({ home, sequencer }: LocalNetwork, game: GameTerms, forcer: Actor): Promise<Duelists> {
+  static async start({ home, sequencerUrl }: LocalNetwork, game: GameTerms, forcer: Actor): Promise<Duelists> {
     const { rollup: contracts } = home.deployment;
-    if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+    if (contracts === undefined || sequencerUrl === undefined) throw new Error("the local network has no layer 2");
     const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
     const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
     const wallets = Array.from({ length: 2 * PAIRS }, () => Wallet.createRandom());
     for (const { address } of wallets) await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, FUNDS, address);
-    const direct = new SequencerApi(sequencer.url, fetch);
+    const direct = new SequencerApi(sequencerUrl, fetch);
     const players: Duelist[] = [];
     for (const wallet of wallets) {
       const signer = await walletSigner(wallet, venue);
@@ -93,7 +93,7 @@ export class Duelists {
       });
     }
     const pairs = Array.from({ length: PAIRS }, (_, number): Pair => {
-      const api = new SequencerApi(sequencer.url, fetchFrom(`203.0.113.${number + 1}`));
+      const api = new SequencerApi(sequencerUrl, fetchFrom(`203.0.113.${number + 1}`));
       const two = players.slice(2 * number, 2 * number + 2) as [Duelist, Duelist];
       return { api, players: two, forces: number % 2 === 0, table: undefined, forceAt: 0 };
     });

@@ -5,7 +5,7 @@ import type { ChaosNetwork } from "../network";
 import { auditIndexer, readIndexer } from "./indexed";
 import { auditLane } from "./lane";
 import { auditLedger } from "./ledger";
-import { auditProcesses, type ProcessFacts } from "./processes";
+import { auditProcesses, auditTakeovers, type ProcessFacts } from "./processes";
 import { readDatabases, readErrors } from "./readDatabases";
 import { countReverted, readAccumulators, readLane, readToken } from "./readLanes";
 import { readLedger } from "./readLedger";
@@ -35,13 +35,15 @@ export interface Audit {
 /** Stops all processes, and audits both chains, the indexer and all databases. */
 export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
-  const { home, remote } = network;
+  const { home, remote, pair } = network;
   const ledger = await readLedger(network, acknowledged, forger, inputs.tables);
   const indexer = await readIndexer(network, ledger);
+  // Stop the standby first, as an operator does, so that it does not take over during the shutdown.
+  await (await pair?.roles())?.standby.stop();
   await Promise.all(processes.map((process) => process.stop()));
   const lanes = [await readLane(home, remote, network, receivers), await readLane(remote, home, network, receivers)];
   const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
-  const { rows, headers, open } = await readDatabases(processes);
+  const { rows, headers, open } = await readDatabases(processes, network.postgres);
   const accumulators = new Set([...(await readAccumulators(home, remote)), ...(await readAccumulators(remote, home))]);
   const errors = readErrors(processes);
   const problems = [
@@ -51,6 +53,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     ...indexer.flatMap(auditIndexer),
     ...auditSignatures({ rows, headers, accumulators, invalidBatches: [...ledger.forged, ...ledger.provenInvalid] }),
     ...auditProcesses({ deaths, errors, open, suffered, invalidBatches: ledger.forged.length }),
+    ...auditTakeovers(pair?.takeovers),
   ];
   const reverted = (await countReverted(home)) + (await countReverted(remote));
   const transactions = ledger.batches.reduce((sum, batch) => sum + batch.transactions.length, 0);
@@ -58,6 +61,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     problems,
     errors,
     summary: {
+      ...(pair && { takeovers: pair.takeovers }),
       messages: lanes.reduce((sum, { sent }) => sum + sent.length, 0),
       failed: tokenFacts.reduce((sum, { reclaimed }) => sum + reclaimed.length, 0),
       duplicateDeliveries: reverted,

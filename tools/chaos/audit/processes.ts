@@ -1,3 +1,4 @@
+import type { Takeovers } from "../failover/sequencerPair";
 import type { Disturbance } from "../schedule";
 
 type Kind = Disturbance["kind"];
@@ -64,11 +65,16 @@ const EXPLAINED: readonly Explanation[] = [
 /** Errors that are expected once an invalid batch has been posted, regardless of the process's disturbances. */
 const BY_INVALID_BATCH = [
   new RegExp(`: ${MESSAGES.invalidBatch}$`),
-  new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REJECTED$`),
+  new RegExp(`^sequencer(-[12])?: ${MESSAGES.failed} POSTING_REJECTED$`),
 ];
 
 /** A warning that oidc-provider prints at every start on Node 20. */
 const OLD_RUNTIME = "identity: oidc-provider WARNING: Unsupported runtime.";
+
+/** Checks that a run with a standby has tested a failover. `takeovers` is undefined in a run without one. */
+export function auditTakeovers(takeovers: Takeovers | undefined): readonly string[] {
+  return takeovers?.kill === 0 ? ["the standby never took over from a killed leader"] : [];
+}
 
 export function auditProcesses({ deaths, errors, open, suffered, invalidBatches }: ProcessFacts): readonly string[] {
   const problems = deaths.map((name) => `${name} ended by itself`);

@@ -1,12 +1,34 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
+import { openPostgres } from "../../../runtime/sql/postgres";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import type { Schema } from "../../../relayer/store/schema";
 import type { SignedHeader, SignedRow } from "./signatures";
 
-/** Reads signatures and unsettled transactions from all databases. */
-export async function readDatabases(processes: readonly RelayerProcess[]): Promise<{
+/** Opens one store after another. The caller closes each of them. */
+function* openStores(
+  processes: readonly RelayerProcess[],
+  postgres: string | undefined,
+): Generator<readonly [operator: string, engine: SqlEngine<Schema>]> {
+  for (const { name, directory } of processes) {
+    const path = ["relayer.sqlite", "store.sqlite"]
+      .map((file) => join(directory, file))
+      .find((file) => existsSync(file));
+    if (path !== undefined) yield [name, openSqlite<Schema>(path)];
+  }
+  if (postgres !== undefined) yield ["sequencer", openPostgres<Schema>(postgres, () => undefined)];
+}
+
+/**
+ * Reads signatures and unsettled transactions from all databases.
+ * @param postgres The URL of the database that the sequencers share, if there are two.
+ */
+export async function readDatabases(
+  processes: readonly RelayerProcess[],
+  postgres: string | undefined,
+): Promise<{
   readonly rows: readonly SignedRow[];
   readonly headers: readonly SignedHeader[];
   readonly open: readonly string[];
@@ -14,12 +36,7 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
   const rows: SignedRow[] = [];
   const headers: SignedHeader[] = [];
   const open: string[] = [];
-  for (const { name: operator, directory } of processes) {
-    const path = ["relayer.sqlite", "store.sqlite"]
-      .map((file) => join(directory, file))
-      .find((file) => existsSync(file));
-    if (path === undefined) continue;
-    const engine = openSqlite<Schema>(path);
+  for (const [operator, engine] of openStores(processes, postgres)) {
     try {
       const { db } = engine;
       for (const { signer, scope, kind, key, content } of await db.selectFrom("signed").selectAll().execute()) {

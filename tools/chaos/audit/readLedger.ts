@@ -22,13 +22,13 @@ import type { LedgerFacts } from "./ledger";
  * sequencer's state and the vault's balances.
  */
 export async function readLedger(
-  { home, sequencer }: LocalNetwork,
+  { home, sequencerUrl }: LocalNetwork,
   acknowledged: readonly string[],
   forger: string,
   tables: ReadonlySet<number>,
 ): Promise<LedgerFacts> {
   const { rollup: contracts, deploymentFile } = home.deployment;
-  if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+  if (contracts === undefined || sequencerUrl === undefined) throw new Error("the local network has no layer 2");
   const { rollup, vault } = contracts;
   const { provider } = home;
   const crypto = await createLedgerCrypto();
@@ -114,7 +114,7 @@ export async function readLedger(
     acknowledged,
     batches,
     duels: [...duels.values()],
-    differentLeaves: await compare(new SequencerApi(sequencer.url, fetch), leaves),
+    differentLeaves: await compare(new SequencerApi(sequencerUrl, fetch), leaves),
     queueLength,
     queue: ledger.queue,
     held: await vault.heldOf(ASSET.BNB),
