@@ -16,6 +16,7 @@ export const LOCKBOX = new ContractAbi<LockboxAbi>([
   "error ExchangePayloadMalformed(bytes payload)",
   "error ExpectedPause()",
   "error InboundLimitExceeded(uint64 chainId, uint256 amount, uint256 available)",
+  "error InboundLimitPending(uint256 until)",
   "error InboundOutOfRange(uint256 capacity, uint256 window)",
   "error InexactTransfer(int256 moved, uint256 amount)",
   "error InteroperableAddressEmptyReferenceAndAddress()",
@@ -62,6 +63,7 @@ export const LOCKBOX = new ContractAbi<LockboxAbi>([
   "function grantRole(bytes32 role, address account)",
   "function hasRole(bytes32 role, address account) view returns (bool)",
   "function inboundLimit(uint64 chainId) view returns ((uint256 capacity, uint256 window) inbound, uint256 available, (uint256 capacity, uint256 window) next, uint256 from)",
+  "function limitsPendingUntil() view returns (uint256)",
   "function locked() view returns (uint256)",
   "function owner() view returns (address)",
   "function pause()",
@@ -103,6 +105,7 @@ export interface LockboxAbi {
     grantRole: { args: readonly [role: Bytes, account: string]; outputs: readonly [] };
     hasRole: { args: readonly [role: Bytes, account: string]; outputs: readonly [boolean] };
     inboundLimit: { args: readonly [chainId: Integer]; outputs: readonly [inbound: { capacity: Integer; window: Integer }, available: Integer, next: { capacity: Integer; window: Integer }, from: Integer]; named: { inbound: { capacity: Integer; window: Integer }; available: Integer; next: { capacity: Integer; window: Integer }; from: Integer } };
+    limitsPendingUntil: { args: readonly []; outputs: readonly [Integer] };
     locked: { args: readonly []; outputs: readonly [Integer] };
     owner: { args: readonly []; outputs: readonly [string] };
     pause: { args: readonly []; outputs: readonly [] };
@@ -153,6 +156,7 @@ export interface LockboxAbi {
     ExchangePayloadMalformed: readonly [payload: Bytes];
     ExpectedPause: readonly [];
     InboundLimitExceeded: readonly [chainId: Integer, amount: Integer, available: Integer];
+    InboundLimitPending: readonly [until: Integer];
     InboundOutOfRange: readonly [capacity: Integer, window: Integer];
     InexactTransfer: readonly [moved: Integer, amount: Integer];
     InteroperableAddressEmptyReferenceAndAddress: readonly [];

@@ -35,6 +35,7 @@ export const QSC = new ContractAbi<QSCAbi>([
   "error FreezeOverflow(uint256 amount, uint256 max)",
   "error HomeChainOnly(uint256 chainId, uint64 homeChainId)",
   "error InboundLimitExceeded(uint64 chainId, uint256 amount, uint256 available)",
+  "error InboundLimitPending(uint256 until)",
   "error InboundOutOfRange(uint256 capacity, uint256 window)",
   "error InteroperableAddressEmptyReferenceAndAddress()",
   "error InteroperableAddressParsingError(bytes)",
@@ -113,6 +114,7 @@ export const QSC = new ContractAbi<QSCAbi>([
   "function inboundLimit(uint64 chainId) view returns ((uint256 capacity, uint256 window) inbound, uint256 available, (uint256 capacity, uint256 window) next, uint256 from)",
   "function issue(address to, uint256 amount)",
   "function issued() view returns (uint256)",
+  "function limitsPendingUntil() view returns (uint256)",
   "function link(uint64 chainId, address counterpart, (uint256 capacity, uint256 window) inbound)",
   "function name() view returns (string)",
   "function nonces(address owner) view returns (uint256)",
@@ -188,6 +190,7 @@ export interface QSCAbi {
     inboundLimit: { args: readonly [chainId: Integer]; outputs: readonly [inbound: { capacity: Integer; window: Integer }, available: Integer, next: { capacity: Integer; window: Integer }, from: Integer]; named: { inbound: { capacity: Integer; window: Integer }; available: Integer; next: { capacity: Integer; window: Integer }; from: Integer } };
     issue: { args: readonly [to: string, amount: Integer]; outputs: readonly [] };
     issued: { args: readonly []; outputs: readonly [Integer] };
+    limitsPendingUntil: { args: readonly []; outputs: readonly [Integer] };
     link: { args: readonly [chainId: Integer, counterpart: string, inbound: { capacity: Integer; window: Integer }]; outputs: readonly [] };
     name: { args: readonly []; outputs: readonly [string] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
@@ -275,6 +278,7 @@ export interface QSCAbi {
     FreezeOverflow: readonly [amount: Integer, max: Integer];
     HomeChainOnly: readonly [chainId: Integer, homeChainId: Integer];
     InboundLimitExceeded: readonly [chainId: Integer, amount: Integer, available: Integer];
+    InboundLimitPending: readonly [until: Integer];
     InboundOutOfRange: readonly [capacity: Integer, window: Integer];
     InteroperableAddressEmptyReferenceAndAddress: readonly [];
     InteroperableAddressParsingError: readonly [Bytes];
