@@ -47,7 +47,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const role = isSequencer ? new RoleMonitor(context, () => sockets?.disconnect()) : undefined;
   const sharedRole = rollup.sequencer?.postgres === undefined ? undefined : role;
   // If a standby held the posting account's lease, the leader would acknowledge transactions that it cannot post.
-  if (sharedRole !== undefined) context.txManagers.get(chainId)?.holdOnlyWhile(() => sharedRole.isLeader);
+  if (sharedRole !== undefined) context.txManagers.get(chainId)?.holdOnlyWhile(() => sharedRole.maySend);
   const observed = mainCalls(context, rollup);
   const calls: MainCalls = {
     ...observed,

@@ -7,7 +7,7 @@ export const ROLE_STATUS_PATH = "/role";
 const SILENCE_MS = 5_000;
 const CHECK_MS = 500;
 
-const UNKNOWN: RoleReport = { role: "recovering", term: 0, isReady: false, lagSeconds: 0 };
+const UNKNOWN: RoleReport = { role: "recovering", term: 0, holdsLease: false, isReady: false, lagSeconds: 0 };
 
 /** A sequencer's role, and the number of times that it has found acknowledged frames missing from its log. */
 export interface RoleStatus extends RoleReport {
@@ -28,8 +28,12 @@ export class RoleMonitor {
     deps.metrics.l2FramesLost.inc(0);
   }
 
-  get isLeader(): boolean {
-    return this.status.role === "leader";
+  /**
+   * True if this process may hold the posting account's lease. That includes a recovery, which may be waiting for this
+   * process's challenger to remove an invalid batch.
+   */
+  get maySend(): boolean {
+    return this.status.holdsLease;
   }
 
   /** Takes note of an event from the layer 2 thread. */

@@ -10,6 +10,8 @@ export interface RoleReport {
   readonly role: "leader" | "standby" | "recovering";
   /** The term of this process's lease. It is 0 on a standby, and for a log in files. */
   readonly term: number;
+  /** True on a leader, and on a recovering process whose lease on the log has not lapsed. */
+  readonly holdsLease: boolean;
   /** True on a leader, and on a standby that could take over now. */
   readonly isReady: boolean;
   /** Time since a standby last reached the end of the log. It is 0 in the other roles. */

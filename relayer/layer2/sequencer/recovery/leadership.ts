@@ -42,10 +42,11 @@ export class Leadership {
     const term = session?.term;
     if (term === undefined && this.deps.logs.isShared) {
       const lagSeconds = Math.round(failover?.lagMs ?? 0) / 1_000;
-      return { role: "standby", term: 0, isReady: failover?.isReady === true, lagSeconds };
+      return { role: "standby", term: 0, holdsLease: false, isReady: failover?.isReady === true, lagSeconds };
     }
+    const holdsLease = session?.isCurrent === true;
     const { isLeader } = this;
-    return { role: isLeader ? "leader" : "recovering", term: term ?? 0, isReady: isLeader, lagSeconds: 0 };
+    return { role: isLeader ? "leader" : "recovering", term: term ?? 0, holdsLease, isReady: isLeader, lagSeconds: 0 };
   }
 
   /**
@@ -69,7 +70,7 @@ export class Leadership {
   report(): void {
     const { clock, emit } = this.deps;
     const [report, at] = [this.role, clock.monotonic()];
-    const text = `${report.role} ${report.isReady}`;
+    const text = `${report.role} ${report.holdsLease} ${report.isReady}`;
     if (text === this.reported.text && at - this.reported.at < REPORT_MS) return;
     this.reported = { text, at };
     emit({ kind: "role", report });

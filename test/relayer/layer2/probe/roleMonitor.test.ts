@@ -3,7 +3,7 @@ import { RoleMonitor } from "../../../../relayer/layer2/probe/roleMonitor";
 import { createLog } from "../../../../runtime/log/log";
 import { Metrics } from "../../../../runtime/metrics/metrics";
 
-const LEADER = { role: "leader", term: 3, isReady: true, lagSeconds: 0 } as const;
+const LEADER = { role: "leader", term: 3, holdsLease: true, isReady: true, lagSeconds: 0 } as const;
 
 describe("the monitor of a sequencer's role", () => {
   const log = createLog({ operator: "test", level: "silent" }, process.stdout);
@@ -11,7 +11,7 @@ describe("the monitor of a sequencer's role", () => {
   it("publishes the role as metrics, and reports each loss of the leadership once", async () => {
     const [metrics, stepDowns] = [new Metrics(), new Array<boolean>()];
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
-    const monitor: RoleMonitor = new RoleMonitor({ log, metrics, clock }, () => stepDowns.push(monitor.isLeader));
+    const monitor: RoleMonitor = new RoleMonitor({ log, metrics, clock }, () => stepDowns.push(monitor.maySend));
     const { l2Leader, l2Term, l2StandbyReady, l2StandbyLag } = metrics;
     const gauges = () =>
       Promise.all(
@@ -21,9 +21,21 @@ describe("the monitor of a sequencer's role", () => {
     expect(await gauges()).to.deep.equal([1, 3, 0, 0]);
     monitor.observe({ kind: "frames_lost", position: 7n, term: 3 });
     for (const lagSeconds of [9, 2]) {
-      monitor.observe({ kind: "role", report: { role: "standby", term: 0, isReady: true, lagSeconds } });
+      monitor.observe({
+        kind: "role",
+        report: { role: "standby", term: 0, holdsLease: false, isReady: true, lagSeconds },
+      });
     }
     expect([await gauges(), stepDowns, monitor.status.lostFrames]).to.deep.equal([[0, 0, 1, 2], [false], 1]);
+  });
+
+  it("lets a recovering process send fraud proofs only while it holds the log's lease", () => {
+    const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
+    const monitor = new RoleMonitor({ log, metrics: new Metrics(), clock }, () => undefined);
+    for (const holdsLease of [true, false]) {
+      monitor.observe({ kind: "role", report: { ...LEADER, role: "recovering", isReady: false, holdsLease } });
+      expect(monitor.maySend).to.equal(holdsLease);
+    }
   });
 
   it("gives up the leadership when the layer 2 thread has not reported for longer than a lease", async () => {
@@ -37,6 +49,6 @@ describe("the monitor of a sequencer's role", () => {
     const monitor = new RoleMonitor({ log, metrics: new Metrics(), clock }, () => end.abort(now));
     monitor.observe({ kind: "role", report: LEADER });
     await monitor.run(end.signal);
-    expect([end.signal.reason, monitor.isLeader]).to.deep.equal([5_500, false]);
+    expect([end.signal.reason, monitor.status.role, monitor.maySend]).to.deep.equal([5_500, "recovering", false]);
   });
 });

@@ -419,6 +419,21 @@ describe("sequencers that share a log", () => {
     expect(chain.latest.sealed?.transactions).to.equal(1);
   });
 
+  it("reports the lease while an invalid batch blocks its recovery, until the lease lapses", async () => {
+    let now = 0;
+    const leaseClock = new PausableClock().pause();
+    leaseClock.now = leaseClock.monotonic = () => now;
+    const states = { latest: () => Promise.reject(retriableError("the batch is invalid")) };
+    const running = await node({ states, logs: new PostgresLogStore(database.url, scope, leaseClock) });
+    await until(() => hasFailed(running, "sequencer"));
+    for (const holdsLease of [true, false]) {
+      const seen = reportsOf(running).length;
+      await until(() => reportsOf(running).length > seen);
+      expect(reportsOf(running).at(-1)).to.include({ role: "recovering", term: 1, holdsLease });
+      now += 5_000;
+    }
+  });
+
   it("posts its predecessor's open batch if it is told to stop while it takes over", async () => {
     const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
     await receiptOf(leader, payment(0n));
