@@ -109,7 +109,8 @@ export class Replica {
 
   /** The known batches, starting with the last final one. They are loaded lazily, because there may be many. */
   get batches(): Iterable<KnownBatch> {
-    return this.from(this.final.batch.number);
+    // A generator itself would be empty when it is iterated a second time.
+    return { [Symbol.iterator]: () => this.from(this.final.batch.number) };
   }
 
   /** The newest known batches, oldest first. */

@@ -45,8 +45,11 @@ export class ChainStates implements StateSource {
     try {
       const path = join(directory, "state.bin");
       const { ledger, batches } = node.replica;
-      const passed = new Set(Array.from(batches, (known) => hexlify(claimedState(this.crypto, known.batch))));
-      const posters = new Set([{ batch }, ...batches].map((known) => hexlify(known.batch.poster)));
+      const [passed, posters] = [new Set<string>(), new Set([hexlify(batch.poster)])];
+      for (const known of batches) {
+        passed.add(hexlify(claimedState(this.crypto, known.batch)));
+        posters.add(hexlify(known.batch.poster));
+      }
       await writeState(path, { ledger, number: batch.number, time: batch.time });
       const stored = await readState(path, this.crypto);
       if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();

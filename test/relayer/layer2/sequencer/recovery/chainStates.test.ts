@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { setImmediate } from "node:timers/promises";
+import { hexlify } from "ethers";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
 import { ChainStates } from "../../../../../relayer/layer2/sequencer/recovery/chainStates";
@@ -7,13 +8,17 @@ import { Mutex } from "../../../../../sdk/mutex";
 import { crypto } from "../../../../support/layer2/ledger";
 
 describe("the state that a sequencer takes from its follower", () => {
-  it("is that of one batch, though the follower has further ones to execute", async () => {
+  it("is that of one batch and names earlier posters, though the follower has further ones to execute", async () => {
     const ledger = new Ledger(crypto);
     const balance = { kind: "Balance", account: 1, asset: 0, amount: 0n } as const;
     const index = ledger.append(balance);
     ledger.commit(0n);
     const at = { batch: { ...firstBatch({ number: 1n, timestamp: 1n }), state: ledger.state() } };
-    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: [at] } }, new Mutex()];
+    const earlier = { batch: { ...at.batch, poster: new Uint8Array(20).fill(7) } };
+    function* batches() {
+      yield* [earlier, at];
+    }
+    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: batches() } }, new Mutex()];
     const runner = {
       node,
       between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)),
@@ -28,5 +33,6 @@ describe("the state that a sequencer takes from its follower", () => {
       await setImmediate();
     }
     expect((await copied).ledger.state()).to.deep.equal(at.batch.state);
+    expect([...(await copied).posters]).to.have.members([earlier, at].map(({ batch }) => hexlify(batch.poster)));
   });
 });
