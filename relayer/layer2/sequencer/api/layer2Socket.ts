@@ -60,6 +60,13 @@ const topicOf = {
   owner: (owner: Uint8Array): string => `owner ${addressKey(owner)}`,
 };
 
+/** Returns the topics of a request, except for `batches`. */
+const countedTopics = ({ transactions, sessions, owners }: Topics): readonly string[] => [
+  ...transactions.map(topicOf.transaction),
+  ...sessions.map(topicOf.session),
+  ...owners.map(topicOf.owner),
+];
+
 /** Returns the number of a client's subscriptions that count toward `MAX_TOPICS`. The `batches` topic is exempt. */
 const topicsOf = ({ topics }: Client): number => topics.size - Number(topics.has(BATCHES));
 
@@ -213,9 +220,8 @@ export class Layer2Socket implements SocketHandler {
   }
 
   private subscribe(client: Client, topics: Topics): void {
-    this.change(client, topics, "add");
-    if (topicsOf(client) <= MAX_TOPICS) return;
-    this.change(client, topics, "delete");
+    const added = new Set(countedTopics(topics).filter((topic) => !client.topics.has(topic)));
+    if (topicsOf(client) + added.size <= MAX_TOPICS) return this.change(client, topics, "add");
     throw new HttpError(
       429,
       "TOO_MANY_TOPICS",
@@ -224,9 +230,7 @@ export class Layer2Socket implements SocketHandler {
   }
 
   private change(client: Client, topics: Topics, way: "add" | "delete"): void {
-    for (const hash of topics.transactions) this.subscribers[way](topicOf.transaction(hash), client);
-    for (const session of topics.sessions) this.subscribers[way](topicOf.session(session), client);
-    for (const owner of topics.owners) this.subscribers[way](topicOf.owner(owner), client);
+    for (const topic of countedTopics(topics)) this.subscribers[way](topic, client);
     if (topics.batches) this.subscribers[way](BATCHES, client);
   }
 }

@@ -239,6 +239,16 @@ describe("socket of layer 2", () => {
     for (const socket of served) socket.terminate();
   });
 
+  it("keeps the topics that a client already had when it rejects a subscription", async () => {
+    const socket = await open(SOCKET.path);
+    for (let id = 0; id < 4; id++) {
+      await ask(socket, { id, subscribe: { sessions: Array.from({ length: 1_000 }, (_, i) => 1 + 1_000 * id + i) } });
+    }
+    expect(await ask(socket, { id: 4, subscribe: { sessions: [1, 5_000] } })).to.include({ error: "TOO_MANY_TOPICS" });
+    expect(await ask(socket, { id: 5, subscribe: { sessions: [2], batches: true } })).to.include({ subscribed: 4_000 });
+    socket.terminate();
+  });
+
   it("keeps no topic of a subscription that is one too many", async () => {
     const socket = await open(SOCKET.path);
     const owners = (from: number, count: number): readonly string[] =>
