@@ -67,6 +67,34 @@ describe("A move that is not in the log yet", () => {
       }),
     );
   }
+
+  it(
+    "is pushed to a subscriber only once the write succeeds [SEQ-1]",
+    withSeats(async (seats) => {
+      const [{ sequencer }, { index }] = [seats.scene, seats.session];
+      const { socket, received, ask } = await connect(seats, await seats.tokenOf(1));
+      await ask({ subscribe: { sessions: [index] } });
+      const move = await moveOf(seats, 0, Uint8Array.of(4));
+      const before = sequencer.state?.leaf(index);
+      const isExecuted = (): boolean => !isDeepStrictEqual(sequencer.state?.leaf(index), before);
+      const pushed = () => received.filter(({ event }) => event === "session");
+      const stall = stallLog(sequencer, isExecuted);
+      try {
+        const moved = seats.send(SUBMIT, undefined, { transactions: [move] });
+        await until(isExecuted);
+        // The notification of an earlier write arrives now, so its event is read from a state that has the move.
+        sequencer["publish"]({ receipts: [], changes: [{ index, before, after: before }] });
+        await ask({ unsubscribe: { sessions: [] } });
+        expect(pushed()).to.deep.equal([]);
+        stall.resume();
+        await moved;
+        await until(() => pushed().length >= 2);
+      } finally {
+        stall.resume();
+        socket.close();
+      }
+    }),
+  );
 });
 
 describe("The seat lane", () => {

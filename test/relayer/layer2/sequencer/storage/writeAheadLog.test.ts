@@ -67,6 +67,25 @@ describe("write-ahead log", () => {
     expect(await kept(directory)).to.deep.equal(["a", "b", "c", "d"]);
   });
 
+  it("starts no concurrent flush for a caller that arrives between two flushes", async () => {
+    const directory = newDirectory();
+    const log = await logWith(directory);
+    log.append(bytes("a"));
+    const first = log.durable();
+    // This callback is registered before the second flush is queued, so it runs just before that flush begins.
+    const between = log.durable().then(() => {
+      log.append(bytes("c"));
+      return { flush: log.durable() };
+    });
+    log.append(bytes("b"));
+    const second = log.durable();
+    const { flush } = await between;
+    await Promise.all([first, second, flush]);
+    await log.close();
+    expect(flush).to.equal(second);
+    expect(await kept(directory)).to.deep.equal(["a", "b", "c"]);
+  });
+
   it("cuts an end that was torn at any byte, and keeps all before", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["first"], ["second"]);
