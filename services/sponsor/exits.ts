@@ -49,6 +49,8 @@ const exitAt = ({ replica }: Follower, index: number): Exit | undefined => {
   return leaf?.kind === "Exit" && leaf.asset === ASSET.BNB ? leaf : undefined;
 };
 
+const fillKey = ({ bytes }: Row): string => `fill ${keccak256(bytes)}`;
+
 const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
   ...{ leaf: BigInt(index), bytes: hexlify(encodeLeaf(exit)), state },
   gwei: gweiOf(exit.amount),
@@ -217,7 +219,7 @@ export class Exits {
     const { amount, fee } = decodeLeaf(getBytes(row.bytes)) as Exit;
     const data = ROLLUP_VAULT.encodeFunctionData("fillExit", [row.bytes]);
     const call = { to: config.vault, data, value: amount - fee };
-    const sent = await account.send(`fill ${keccak256(row.bytes)}`, call, signal);
+    const sent = await account.send(fillKey(row), call, signal);
     if (sent === UNAFFORDABLE) return;
     // The fill reverts if someone else filled first. `claim` detects that later.
     await this.mark(row, "claim");
@@ -236,7 +238,8 @@ export class Exits {
     const { payer, isClaimed } = await this.fillOf(row.bytes, block, signal);
     const proof = await runner.between(({ replica }) => replica.prove(Number(row.leaf), "final") ?? null);
     if (proof === undefined) return;
-    const isOthers = payer !== ZeroAddress && payer !== account.address;
+    const isOthers = payer !== ZeroAddress && !(await account.isOwnPayer(payer, fillKey(row)));
+    if (isOthers) log.info({ leaf: row.leaf, payer }, "withdrawal filled by another account");
     if (isClaimed || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
     if (row.state !== "claim" && payer === ZeroAddress) {
       // It was not filled, so no fee pays for the gas. If the budget is spent, its owner can still request a claim.

@@ -119,6 +119,14 @@ export class SponsorAccount {
     });
   }
 
+  /** True if `sender` is the sponsor's account, or an earlier account from which it sent the payment with this key. */
+  async isOwnPayer(sender: string, key: string): Promise<boolean> {
+    if (sender === this.address) return true;
+    const { store, rollup } = this.deps;
+    // The rows of calls with a value are never pruned.
+    return (await lastAttempt(store, { chainId: rollup.chainId, sender, key })).row !== undefined;
+  }
+
   /**
    * Checks each mined call again once its block height is final. If a reorg dropped the call, the transaction manager
    * resends it with the same nonce.

@@ -49,6 +49,7 @@ describe("The sponsor", () => {
   let [api, client, rollup, vault] = [] as unknown as [SequencerApi, RollupClient, Rollup, RollupVault];
   let sponsor: { readonly url: string; stop(): Promise<void> };
   let games: NonNullable<Deployment["games"]>;
+  let chains: ReturnType<typeof hardhatChain>[];
   let deployment: Deployment;
   /** Holds the sponsor's key, with which it signs both transactions and layer 2 transfers. */
   let signer: RemoteSigner;
@@ -101,6 +102,10 @@ describe("The sponsor", () => {
     return { signer, balance: balance!, account: new L2Account(api, balance!.account, signer) };
   }
 
+  /** A guest that several tests share, because the day's gifts are limited. */
+  let shared: ReturnType<typeof guest> | undefined;
+  const sharedGuest = () => (shared ??= guest());
+
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
     const amount = parseEther(coins);
     const offer = fillOffer(hasFee ? exitFee(amount, FIXED_FEE) : 0n, await client.time());
@@ -125,8 +130,9 @@ describe("The sponsor", () => {
       return reply.status(response.status).send(await response.text());
     });
     signer = await startRemoteSigner(key);
+    chains = [hardhatChain(file, endpoint.url)];
     site = siteOf({
-      ...{ chains: [hardhatChain(file, endpoint.url)], stake: 0.1, pollMs: 20, peers: {} },
+      ...{ chains, stake: 0.1, pollMs: 20, peers: {} },
       sequencer: await relay.listen({ host: "127.0.0.1", port: 0 }),
       sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: signer.source },
     });
@@ -160,7 +166,7 @@ describe("The sponsor", () => {
   });
 
   it("advances an exit with its fee once, unasked and without the sequencer's word, and is repaid [SPONSOR-1]", async () => {
-    const ada = await guest();
+    const ada = await sharedGuest();
     isDown = true;
     const exit = await withdraw(ada, "0.4");
     await filled(exit);
@@ -414,5 +420,28 @@ describe("The sponsor", () => {
       await ask("10.2.0.4"),
     ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
     expect(await post("accounts", { address: Wallet.createRandom().address }, "2001:db8:0:4::1")).to.equal("OK");
+  });
+
+  it("claims a withdrawal that its previous key filled, and none that somebody else filled", async () => {
+    const [ada, next] = [await sharedGuest(), Wallet.createRandom()];
+    await sponsor.stop();
+    const [foreign, own] = [await withdraw(ada, "0.05"), await withdraw(ada, "0.05")];
+    await vault.fillExit(exitBytes(foreign), { value: foreign.amount - foreign.fee });
+    await start();
+    await filled(own);
+    await setBalance(next.address, parseEther("1"));
+    const nextSigner = await startRemoteSigner(next);
+    try {
+      const { sender } = siteOf({ chains, sequencer: layer2.url, sponsor: { sender: nextSigner.source } }).sponsor
+        .relayer;
+      await restart({ relayer: { ...site.sponsor.relayer, sender } });
+      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      await claimed(own);
+      expect(await ethers.provider.getTransactionCount(next.address)).to.be.above(0);
+      expect((await client.fillOf(foreign)).claimed).to.equal(false);
+    } finally {
+      await restart();
+      await nextSigner.stop();
+    }
   });
 });
