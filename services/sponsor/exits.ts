@@ -202,9 +202,10 @@ export class Exits {
         await this.mark(row, "expired");
         continue;
       }
-      const loss = gas - exit.fee;
-      if (loss > 0n && !(await budget.covers("exits", losses + loss, exit.amount))) continue;
-      if (loss > 0n) losses += loss;
+      const loss = gas > exit.fee ? gas - exit.fee : 0n;
+      // Check the budget even if the fee covers the gas, because a fill that reverts earns no fee.
+      if (!(await budget.covers("exits", losses + loss, exit.amount))) continue;
+      losses += loss;
       fills.push(() => this.fill(row, loss, signal));
     }
     await settleAll(fills.map((fill) => fill()));
@@ -224,8 +225,11 @@ export class Exits {
     // The fill reverts if someone else filled first. `claim` detects that later.
     await this.mark(row, "claim");
     if (typeof sent === "string" || sent.known) return;
-    if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
-    if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "fast withdrawal filled");
+    const details = { leaf: row.leaf, amount, fee, ...sent.outcome };
+    if (succeeded(sent)) log.info(details, "fast withdrawal filled");
+    else log.warn(details, "fast withdrawal reverted");
+    const cost = succeeded(sent) ? loss : await account.costOf(sent.outcome.gasUsed, signal);
+    if (cost > 0n) await budget.spend("exits", EVERYBODY, cost);
   }
 
   /**

@@ -53,6 +53,8 @@ describe("The sponsor", () => {
   let deployment: Deployment;
   /** Holds the sponsor's key, with which it signs both transactions and layer 2 transfers. */
   let signer: RemoteSigner;
+  /** Runs after the chain has estimated a call's gas, and before the sponsor receives the estimate. */
+  let onEstimate: ((call: string) => Promise<void>) | undefined;
   let clients = 0;
 
   async function start(changes = {}): Promise<void> {
@@ -118,7 +120,11 @@ describe("The sponsor", () => {
   before(async () => {
     const { deployment: deployed, file } = await running();
     deployment = deployed;
-    [layer2, endpoint] = [await startLayer2(deployment), await startInProcessEndpoint()];
+    layer2 = await startLayer2(deployment);
+    endpoint = await startInProcessEndpoint(async (method, result, [call]) => {
+      if (method === "eth_estimateGas") await onEstimate?.(JSON.stringify(call));
+      return result;
+    });
     ({ rollup, vault } = deployment.rollup!);
     games = deployment.games!;
     api = new SequencerApi(layer2.url, fetch);
@@ -420,6 +426,31 @@ describe("The sponsor", () => {
       await ask("10.2.0.4"),
     ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
     expect(await post("accounts", { address: Wallet.createRandom().address }, "2001:db8:0:4::1")).to.equal("OK");
+  });
+
+  it("charges a reverted fill to the budget, and fills nothing beyond an amount's share [SPONSOR-4]", async () => {
+    const ada = await sharedGuest();
+    await sponsor.stop();
+    const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
+    const db = await openTables(engine);
+    await db.deleteFrom("sponsor_spending").where("purpose", "=", "exits").execute();
+    const exit = await withdraw(ada, "0.05");
+    onEstimate = async (call) => {
+      if (!call.includes(exitBytes(exit).slice(2))) return;
+      onEstimate = undefined;
+      await vault.fillExit(exitBytes(exit), { value: exit.amount - exit.fee });
+    };
+    await start();
+    const spending = db.selectFrom("sponsor_spending").select("gwei").where("purpose", "=", "exits");
+    const { gwei } = await until(() => spending.executeTakeFirst()).finally(() => engine.close());
+    // Half of this budget is spent, and tiny amounts may use only a quarter.
+    await restart({ dailyGas: 2n * gwei * GWEI });
+    expect(warnings.join()).to.include("fast withdrawal reverted");
+    const tiny = await withdraw(ada, "0.005");
+    // The second fill shows that the step which made the first one has ended.
+    for (let fills = 0; fills < 2; fills++) await filled(await withdraw(ada, "0.1"));
+    expect(await received(tiny)).to.equal(0n);
+    await restart();
   });
 
   it("claims a withdrawal that its previous key filled, and none that somebody else filled", async () => {
