@@ -195,7 +195,7 @@ sponsor:
   # gift: 0.002
   # dailyGifts: 0.4
   # Daily gas budget for claiming withdrawals, and for fast withdrawals whose fee does not cover their gas. Forced
-  # transactions, quests and names each have a separate budget of the same size.
+  # transactions, quests, names and reverted fast withdrawals each have a separate budget of the same size.
   # dailyGas: 0.02
   # Percentage of the budgets for gifts, quests and names that one IP address can use.
   # ipPercent: 20

@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000;
  * The categories of the sponsor's spending. Each has its own budget, so that gifts can never use up the accounts
  * of free players, or the funds that protect wagers.
  */
-export const PURPOSES = ["accounts", "gifts", "exits", "forces", "quests", "names"] as const;
+export const PURPOSES = ["accounts", "gifts", "exits", "reverts", "forces", "quests", "names"] as const;
 /** The purposes whose budget is `dailyGas`. */
 export const GAS_PURPOSES = PURPOSES.filter((purpose) => purpose !== "accounts" && purpose !== "gifts");
 export type Purpose = (typeof PURPOSES)[number];

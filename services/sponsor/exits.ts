@@ -71,7 +71,9 @@ export class Exits {
 
   /** Returns the largest fast withdrawal, in wei, that the sponsor would fill now. */
   async max(signal: AbortSignal): Promise<bigint> {
-    const { account, config } = this.deps;
+    const { account, budget, config } = this.deps;
+    // Anyone can make a fill revert by front-running it, and a reverted fill earns no fee.
+    if ((await budget.left("reverts")) < 0n) return 0n;
     if (!(await readForRequest(this.deps, (node, limited) => this.outlastsFreeze(node, limited), signal))) return 0n;
     const spare = await account.spare(signal);
     return spare < 0n ? 0n : spare < config.maxFastWithdrawal ? spare : config.maxFastWithdrawal;
@@ -202,10 +204,9 @@ export class Exits {
         await this.mark(row, "expired");
         continue;
       }
-      const loss = gas > exit.fee ? gas - exit.fee : 0n;
-      // Check the budget even if the fee covers the gas, because a fill that reverts earns no fee.
-      if (!(await budget.covers("exits", losses + loss, exit.amount))) continue;
-      losses += loss;
+      const loss = gas - exit.fee;
+      if (loss > 0n && !(await budget.covers("exits", losses + loss, exit.amount))) continue;
+      if (loss > 0n) losses += loss;
       fills.push(() => this.fill(row, loss, signal));
     }
     await settleAll(fills.map((fill) => fill()));
@@ -226,10 +227,13 @@ export class Exits {
     await this.mark(row, "claim");
     if (typeof sent === "string" || sent.known) return;
     const details = { leaf: row.leaf, amount, fee, ...sent.outcome };
-    if (succeeded(sent)) log.info(details, "fast withdrawal filled");
-    else log.warn(details, "fast withdrawal reverted");
-    const cost = succeeded(sent) ? loss : await account.costOf(sent.outcome.gasUsed, signal);
-    if (cost > 0n) await budget.spend("exits", EVERYBODY, cost);
+    if (succeeded(sent)) {
+      log.info(details, "fast withdrawal filled");
+      if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
+    } else {
+      log.warn(details, "fast withdrawal reverted");
+      await budget.spend("reverts", EVERYBODY, await account.costOf(sent.outcome.gasUsed, signal));
+    }
   }
 
   /**

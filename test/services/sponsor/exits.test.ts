@@ -24,6 +24,7 @@ describe("The sponsor's advances", () => {
     const deps = {
       runner: { readers, between },
       account: { spare: async () => 7n },
+      budget: { left: async () => 0n },
       config: { maxFastWithdrawal: 9n },
     };
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);

@@ -428,12 +428,11 @@ describe("The sponsor", () => {
     expect(await post("accounts", { address: Wallet.createRandom().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 
-  it("charges a reverted fill to the budget, and fills nothing beyond an amount's share [SPONSOR-4]", async () => {
+  it("charges a reverted fill to its own budget, and offers no fast withdrawals once that is exceeded [SPONSOR-4]", async () => {
     const ada = await sharedGuest();
     await sponsor.stop();
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const db = await openTables(engine);
-    await db.deleteFrom("sponsor_spending").where("purpose", "=", "exits").execute();
     const exit = await withdraw(ada, "0.05");
     onEstimate = async (call) => {
       if (!call.includes(exitBytes(exit).slice(2))) return;
@@ -441,15 +440,14 @@ describe("The sponsor", () => {
       await vault.fillExit(exitBytes(exit), { value: exit.amount - exit.fee });
     };
     await start();
-    const spending = db.selectFrom("sponsor_spending").select("gwei").where("purpose", "=", "exits");
+    const spending = db.selectFrom("sponsor_spending").select("gwei").where("purpose", "=", "reverts");
     const { gwei } = await until(() => spending.executeTakeFirst()).finally(() => engine.close());
-    // Half of this budget is spent, and tiny amounts may use only a quarter.
-    await restart({ dailyGas: 2n * gwei * GWEI });
     expect(warnings.join()).to.include("fast withdrawal reverted");
-    const tiny = await withdraw(ada, "0.005");
-    // The second fill shows that the step which made the first one has ended.
-    for (let fills = 0; fills < 2; fills++) await filled(await withdraw(ada, "0.1"));
-    expect(await received(tiny)).to.equal(0n);
+    await restart({ dailyGas: (gwei - 1n) * GWEI });
+    expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({ max: "0" });
+    // Earlier claims have exceeded a budget of this size, which must not stop a fill that pays for itself.
+    await restart({ dailyGas: gwei * GWEI });
+    await filled(await withdraw(ada, "0.1"));
     await restart();
   });
 

@@ -129,7 +129,7 @@ describe("The start of a site", () => {
   });
 
   it("asks for the sum of all four budgets for gas", async () => {
-    expect(formatLaunch(await site(), { bond: 0n, games: [] })).to.contain("0.08 BNB a day");
+    expect(formatLaunch(await site(), { bond: 0n, games: [] })).to.contain("0.1 BNB a day");
   });
 
   it("takes its games from no single endpoint, and needs none for a later start", async () => {
