@@ -4,6 +4,7 @@ import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
 import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/nostr/nostr";
 import { callerNamed, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
+import { joinRead } from "../../runtime/chain/readCache";
 import { configError } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -69,8 +70,10 @@ export class KeyServer {
     const lock = openHeader(header, this.secret);
     if (lock === undefined || `${lock.item}` !== item) return { error: "BAD_LOCK" };
     const claim = `${voucher.account.toLowerCase()} ${lock.item}`;
-    const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item, caller);
-    if (!this.holders.has(claim)) this.holders.set(claim, holds);
+    const read = () => this.deps.holdings.holds(voucher.account, lock.item, caller);
+    const known = this.holders.get(claim);
+    const holds = known === undefined ? read() : joinRead(known, read);
+    if (known === undefined) this.holders.set(claim, holds);
     const isHeld = await holds.catch((error: unknown) => {
       if (this.warnings.allows("")) this.deps.log.warn({ error }, "failed to check ticket");
       return undefined;

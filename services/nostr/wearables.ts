@@ -39,9 +39,10 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, clock: Cl
     const { account, item } = parseRequest(params, request.params);
     const claim = `${account.toLowerCase()} ${item}`;
     const known = uris.get(claim);
-    if (known === undefined && !lookups.allows(clientOf(request)))
+    const read = (): Promise<string | null> => {
+      if (lookups.allows(clientOf(request))) return lookUp(account, BigInt(item), clientOf(request));
       throw new HttpError(429, "RATE_LIMITED", "Too many requests for new wearables. Try again later.");
-    const read = () => lookUp(account, BigInt(item), clientOf(request));
+    };
     const asked = known === undefined ? read() : joinRead(known, read);
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch((error: unknown) => {

@@ -18,4 +18,19 @@ describe("The lookup of wearables", () => {
       (await app.inject({ url: `/nostr/wearables/${ZeroAddress}/7`, remoteAddress })).statusCode;
     expect([await statusFor("192.0.2.1"), await statusFor("192.0.2.2")]).to.deep.equal([503, 200]);
   });
+
+  it("charges a client for each lookup that repeats a rate-limited one", async () => {
+    const app = createHttpApi([], { error: () => undefined });
+    const requests = 100;
+    let [arrived, lookups] = [0, 0];
+    app.addHook("preHandler", (_request, _reply, done) => (arrived++, done()));
+    const holds = async (): Promise<boolean> => {
+      lookups++;
+      while (arrived < requests) await new Promise(setImmediate);
+      throw rateLimited();
+    };
+    addWearables(app, { holds, uriOf: async () => "" }, { ...systemClock, now: () => 0, monotonic: () => 0 });
+    await Promise.all(Array.from({ length: requests }, () => app.inject(`/nostr/wearables/${ZeroAddress}/7`)));
+    expect(lookups).to.be.within(2, requests / 2);
+  });
 });
