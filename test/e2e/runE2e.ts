@@ -43,6 +43,11 @@ const WITHOUT_RELAYERS = [
   ...["starting", "trouble", "world", "worldFolder", "years/singlePlayer"],
 ].map((name) => `browser/${name}.test.ts`);
 
+/** These files do not use the shared network. They run first, so that it does not idle beside them. */
+const BEFORE_SHARED_NETWORK = ["boardIsolation", "hostileServer", "oneBalance"].map(
+  (name) => `browser/${name}.test.ts`,
+);
+
 /** Number of browser test files that make it worth starting another network. */
 const FILES_PER_NETWORK = 6;
 /** A network and its browsers need spare CPU time, because the lobby gives players only ten seconds to sit down. */
@@ -106,7 +111,7 @@ function selectFiles(paths: readonly string[], shard: Shard) {
   const others = files.filter((file) => !browser.includes(file) && !background.includes(file));
   return {
     withRelayers: filesOfShard(withRelayers, shard),
-    withoutRelayers: filesOfShard(withoutRelayers, shard),
+    withoutRelayers: filesOfShard([...new Set([...within(BEFORE_SHARED_NETWORK), ...withoutRelayers])], shard),
     background: filesOfShard(background, shard),
     others: filesOfShard(others, shard),
   };

@@ -40,10 +40,16 @@ export function playground(): Promise<Playground> {
 /**
  * Returns a network for a test that moves the clocks, after which layer 2 and cross-chain messages may stop for good.
  * Other tests of this kind may have used the network before, unless `mustBeIntact` is set.
+ *
+ * Set `stopsRelayers` if the test needs none. They would otherwise close a reward period for each day that is skipped.
  */
-export function playgroundForTimeTravel({ mustBeIntact = false } = {}): Promise<Playground> {
+export async function playgroundForTimeTravel({
+  mustBeIntact = false,
+  stopsRelayers = false,
+} = {}): Promise<Playground> {
   const started = shared === undefined || mustBeIntact ? playground() : shared.started;
   shared = { started, hasTravelled: true };
+  if (stopsRelayers) await Promise.all((await started).network.relayers.map((relayer) => relayer.stop()));
   return started;
 }
 

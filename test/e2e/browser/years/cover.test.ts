@@ -51,7 +51,7 @@ describe("Five friends with mutual cover", () => {
   }
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
+    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel({ stopsRelayers: true })]);
     const person = () => newPerson(browser, local.webApp.url, "phone");
     people = await Promise.all([person(), person()]);
   });

@@ -19,7 +19,7 @@ describe("A holder who governs", () => {
   let page: Page;
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
+    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel({ stopsRelayers: true })]);
     ({ page } = person = await newPerson(browser, local.webApp.url, "phone"));
     await Promise.all([local.seed("governance", passSeconds), useWallet(page)]);
   });

@@ -30,6 +30,9 @@ const AGE_MS = 400;
 class Payments {
   private readonly acknowledged = new Map<number, bigint>();
 
+  /** @param resendMs How long a player resends an unanswered payment. The default is that of the SDK. */
+  constructor(private readonly resendMs?: number) {}
+
   count(sender: number): bigint {
     return this.acknowledged.get(sender) ?? 0n;
   }
@@ -43,6 +46,7 @@ class Payments {
     await Promise.all(
       senders.map(async (sender) => {
         const account = await sequencer.player(sender);
+        account.resendMs = this.resendMs ?? account.resendMs;
         for (;;) {
           // A payment that was accepted without an answer counts: the account's nonce shows it.
           const nonce = await sequencer.api.nonce(account.index).catch(() => undefined);
@@ -86,7 +90,8 @@ describe("a sequencer process that is killed, or started twice", function () {
     const { node, fixture, keys } = layer1;
     const { rollup } = fixture;
     const nodes = await layer1.observer();
-    const payments = new Payments();
+    // The sequencer starts again only after the players have given up, so resending would be in vain.
+    const payments = new Payments(0);
     const random = generator(7);
     const head = async (): Promise<bigint> => (await rollup.head()).number;
     const posting = async (): Promise<boolean> => {
