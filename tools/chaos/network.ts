@@ -9,17 +9,26 @@ import { freePort } from "../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerProcess";
 import { placeSafeContracts } from "../../devnet/safeContracts";
 import { until } from "../../devnet/site/passTime";
-import { createLinkedToken } from "../../devnet/tokens";
+import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { launch } from "../../services/supervisor/launch";
 import { SERVICES, servicesOf } from "../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
-import type { Tokens } from "./actors/messenger";
 import { SequencerPair } from "./failover/sequencerPair";
 import { startSharedLog, type SharedLog } from "./failover/sharedLog";
 
 /** The name of the sequencer's service. With a standby, its processes are `sequencer-1` and `sequencer-2`. */
 export const SEQUENCER = "sequencer";
+
+/** The tokens that are bridged between the chains. */
+export interface Tokens {
+  readonly gold: LinkedToken;
+  /**
+   * A token whose counterpart on the remote chain is paused. Its bridge transfers fail there and are reclaimed on the
+   * home chain.
+   */
+  readonly frost: LinkedToken;
+}
 
 /**
  * A local network that includes a site. Each service runs in its own process, so it has its own RPC endpoints and log,

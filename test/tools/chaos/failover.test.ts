@@ -5,8 +5,8 @@ import { auditTakeovers } from "../../../tools/chaos/audit/processes";
 import { SequencerPair } from "../../../tools/chaos/failover/sequencerPair";
 import { Supervisor } from "../../../tools/chaos/supervisor";
 
-const LEADER: RoleReport = { role: "leader", term: 1, isReady: true, lagSeconds: 0 };
-const STANDBY: RoleReport = { role: "standby", term: 0, isReady: true, lagSeconds: 0 };
+const LEADER: RoleReport = { role: "leader", holdsLease: true, term: 1, isReady: true, lagSeconds: 0 };
+const STANDBY: RoleReport = { role: "standby", holdsLease: false, term: 0, isReady: true, lagSeconds: 0 };
 
 /** Two fake sequencers, of which `b` leads. `events` lists what is done to them. */
 function scene() {

@@ -4,6 +4,7 @@ import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { Random } from "../../../test/support/random";
 import type { LocalChain, LocalNetwork } from "../../../devnet/network";
 import type { LinkedToken } from "../../../devnet/tokens";
+import type { Tokens } from "../network";
 import type { Actor, Call } from "./actor";
 import { deployMock } from "../mocks";
 
@@ -14,16 +15,6 @@ const RECLAIM_LOOK_MS = 4_000;
 /** Values for the first byte of a payload, which determines whether the receiver accepts the message or reverts. */
 const [ACCEPT, REVERT] = [0, 1];
 const PAYLOAD_BYTES = 24;
-
-/** The tokens that are bridged between the chains. */
-export interface Tokens {
-  readonly gold: LinkedToken;
-  /**
-   * A token whose counterpart on the remote chain is paused. Its bridge transfers fail there and are reclaimed on the
-   * home chain.
-   */
-  readonly frost: LinkedToken;
-}
 
 /** One contract per chain that receives plain messages and counts the executions of each. */
 export interface Receivers {
