@@ -1,6 +1,7 @@
 import { QueryClient, useQuery, type UseQueryOptions } from "@tanstack/preact-query";
 import { useEffect } from "preact/hooks";
 import { isLive, onChange } from "./changes";
+import { invalidateAll } from "./invalidateAll";
 import { readyNetwork, refreshNetwork, server } from "./networkState";
 import { ask } from "../../../sdk/site/server";
 import type { LoadState } from "../ui/parts";
@@ -69,7 +70,7 @@ for (const event of ["pointerdown", "pointermove", "keydown", "wheel"]) {
 }
 
 /** Invalidates all queries. Call it after an action that may have changed any data. */
-export const readAgain = (): Promise<void> => queries.invalidateQueries();
+export const readAgain = (): Promise<void> => invalidateAll(queries);
 
 const waiting = new Set<object>();
 

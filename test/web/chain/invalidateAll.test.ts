@@ -1,0 +1,24 @@
+import { setImmediate } from "node:timers/promises";
+import { QueryClient, QueryObserver } from "@tanstack/preact-query";
+import { expect } from "chai";
+import { invalidateAll } from "../../../web/src/chain/invalidateAll";
+
+describe("Invalidating all queries", () => {
+  for (const [name, initialData] of Object.entries({ "first fetch": undefined, refetch: "cached" })) {
+    it(`replaces the result of a ${name} that started before the change, with one more request`, async () => {
+      const client = new QueryClient();
+      const responders: ((value: string) => void)[] = [];
+      const queryFn = () => new Promise<string>((resolve) => responders.push(resolve));
+      const observer = new QueryObserver(client, { queryKey: ["file"], queryFn, initialData: () => initialData });
+      const unsubscribe = observer.subscribe(() => undefined);
+
+      void invalidateAll(client);
+      for (const [request, value] of ["before", "after"].entries()) {
+        responders[request]?.(value);
+        await setImmediate();
+      }
+      unsubscribe();
+      expect([client.getQueryData(["file"]), responders.length]).to.deep.equal(["after", 2]);
+    });
+  }
+});

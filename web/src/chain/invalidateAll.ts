@@ -1,0 +1,15 @@
+import type { QueryClient } from "@tanstack/preact-query";
+
+/**
+ * Invalidates all queries, so that each active one gets the result of a fetch that starts after this call.
+ *
+ * The cache restarts a fetch that is in progress only if the query already has data. A first fetch continues and may
+ * return outdated data, so it is repeated when it has finished.
+ */
+export function invalidateAll(client: QueryClient): Promise<void> {
+  for (const { state, promise, queryKey } of client.getQueryCache().findAll({ fetchStatus: "fetching" })) {
+    const repeat = (): Promise<void> => client.invalidateQueries({ queryKey, exact: true });
+    if (state.data === undefined) void promise?.then(repeat, repeat);
+  }
+  return client.invalidateQueries();
+}
