@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply } from "fastify";
 import type { z } from "zod";
+import { RelayerError } from "../errors";
 
 /** An error that the HTTP API sends to the client with the given status and code. */
 export class HttpError extends Error {
@@ -57,9 +58,14 @@ function isDeeperThan(value: unknown, levels: number): boolean {
   return levels === 0 || Object.values(value).some((each) => isDeeperThan(each, levels - 1));
 }
 
+/** Returns the error for a request that failed because no RPC endpoint of a chain responded. */
+export const rpcUnavailable = (): HttpError =>
+  new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
+
 /**
  * Registers the error handler for all routes. An `HttpError` is sent as it is, and a malformed request gets a
- * `BAD_REQUEST` error, as does a deeply nested JSON body. Any other error is logged and results in a 500 response.
+ * `BAD_REQUEST` error, as does a deeply nested JSON body. Any other error is logged. It results in a 503 response if
+ * the chain could not be read, and in a 500 response otherwise.
  */
 export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void {
   app.addHook("preValidation", ({ body }, _reply, done) => {
@@ -74,6 +80,8 @@ export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void
     }
     // A client that disconnects aborts its response stream, which is not a fault of this process.
     if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
+    if (error instanceof RelayerError && error.code === "ENDPOINT_UNAVAILABLE")
+      return sendHttpError(reply, rpcUnavailable());
     return sendHttpError(
       reply,
       new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details."),

@@ -5,7 +5,7 @@ import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { joinRead } from "../../runtime/chain/readCache";
 import { clientOf, type Client } from "../../runtime/http/client";
 import { FairRate } from "../../runtime/http/fairShare";
-import { HttpError, isRateLimited, parseRequest } from "../../runtime/http/httpError";
+import { HttpError, isRateLimited, parseRequest, rpcUnavailable } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { Holdings } from "./holdings";
 
@@ -50,8 +50,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, clock: Cl
       return undefined;
     });
     if (uris.peek(claim) === asked && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
-    if (uri === undefined)
-      throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
+    if (uri === undefined) throw rpcUnavailable();
     return { uri };
   });
 }

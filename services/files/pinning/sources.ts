@@ -12,7 +12,7 @@ import type { GameWithRules } from "../../../protocol/api/hostedGames";
 import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
 import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/apps/world/scene";
 import { within } from "../../../runtime/async/abort";
-import { HttpError } from "../../../runtime/http/httpError";
+import { HttpError, rpcUnavailable } from "../../../runtime/http/httpError";
 import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 import type { Log } from "../../../runtime/log/log";
 
@@ -171,7 +171,7 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
   const unavailable = (error: unknown): never => {
     if (error instanceof HttpError) throw error;
     log.warn({ error }, "failed to read chain");
-    throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
+    throw rpcUnavailable();
   };
   const request = (method: string, first: unknown) =>
     endpoint.request(method, [first, "latest"], AbortSignal.timeout(READ_MS)) as Promise<string>;

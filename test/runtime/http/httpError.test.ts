@@ -3,6 +3,7 @@ import { request } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
 import fastify from "fastify";
+import { RelayerError } from "../../../runtime/errors";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 
 describe("errors of routes", () => {
@@ -17,6 +18,15 @@ describe("errors of routes", () => {
     };
     const statuses = [await post("[", "]", 32), await post("[", "]", 100_000), await post('{"a":', "}", 100_000)];
     expect([statuses, entries]).to.deep.equal([[200, 400, 400], []]);
+  });
+
+  it("report an RPC outage as temporary, and keep its details in the log", async () => {
+    const [app, entries] = [fastify(), [] as unknown[]];
+    registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
+    app.get("/", () => Promise.reject(new RelayerError("ENDPOINT_UNAVAILABLE", "rpc.example timed out")));
+    const response = await app.inject("/");
+    expect([response.statusCode, response.json().error, entries.length]).to.deep.equal([503, "RPC_UNAVAILABLE", 1]);
+    expect(response.body).not.to.contain("rpc.example");
   });
 
   for (const [name, leaves, logged] of [
