@@ -21,13 +21,18 @@ export class NodeClient {
 
   constructor(private readonly url: string) {}
 
-  /** Sends a serialized request and returns the response body. Nothing more is sent once `signal` aborts. */
+  /** Sends a serialized request and returns the response body. `signal` cancels the request while it is queued. */
   post(body: string, signal?: AbortSignal): Promise<string> {
     return new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
       const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
-      const sent = request(this.url, { method: "POST", agent: this.agent, headers, signal }, (response) => {
+      const sent = request(this.url, { method: "POST", agent: this.agent, headers }, (response) => {
         resolve(text(response));
       });
+      // Cancelling a request that was sent would close its connection, and a busy server accepts new ones slowly.
+      const cancel = (): void => void sent.destroy(new Error("the request was cancelled"));
+      signal?.addEventListener("abort", cancel, { once: true });
+      sent.once("socket", () => signal?.removeEventListener("abort", cancel));
       sent.on("error", reject);
       sent.end(body);
     });

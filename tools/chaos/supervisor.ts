@@ -45,11 +45,11 @@ export class Supervisor {
   }
 
   /**
-   * Starts a process and ignores startup errors. If the process exits immediately, `watch` records that like any other
+   * Starts a process and prints any startup error. If the process exits immediately, `watch` records that like any other
    * exit.
    */
   async start(process: RelayerProcess): Promise<void> {
-    await process.start().catch(() => undefined);
+    await process.start().catch((error: Error) => console.error(error.message));
   }
 
   async watch(signal: AbortSignal): Promise<void> {

@@ -35,6 +35,8 @@ const START_MS = 120_000;
 const POLL_MS = 250;
 /** Minimum time between two moves of a player, so that rejected moves do not turn into a flood of requests. */
 const PACE_MS = 50;
+/** The pause while the sequencer is down, which leaves the CPU to the processes that are restarting. */
+const RETRY_MS = 1_000;
 
 /**
  * Attacker accounts that use the free quota to overload the sequencer. They play their own game, whose moves burn up to
@@ -157,7 +159,8 @@ export class Burners {
         },
       );
       this.moves.set(result, (this.moves.get(result) ?? 0) + 1);
-      await delay(PACE_MS, undefined, { signal }).catch(() => undefined);
+      const pauseMs = result === "SEQUENCER_UNAVAILABLE" ? RETRY_MS : PACE_MS;
+      await delay(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }
 }
