@@ -53,11 +53,14 @@ describe("The sample boards on a small phone", () => {
     expect(await page.locator(".board iframe").getAttribute("allow")).to.equal(null);
     await button(page, "Mute sound").click();
     await thief(7).press("Enter");
+    // The other cards stay enabled until the host has accepted the move.
+    await boardOf(page).getByRole("button", { name: "7, sent" }).waitFor();
     await thief(6).waitFor();
     expect(await inBoard("sounds")).to.equal(0);
     expect(await inBoard("document.activeElement.ariaLabel")).to.equal("7, sent");
     await button(page, "Mute sound").click();
     await thief(6).press("Enter");
+    await boardOf(page).getByRole("button", { name: "6, sent" }).waitFor();
     await thief(5).waitFor();
     expect(await inBoard("sounds")).to.be.above(0);
 
@@ -66,6 +69,8 @@ describe("The sample boards on a small phone", () => {
     // Without this, a win would open the sign-up sheet over the card.
     await page.evaluate('localStorage["sign-up offered"] = ""');
     await playOut([page], /^Send/);
+    // The purses are updated during the last reveal, whose timer is independent of the result card.
+    await boardOf(page).locator(".duel.revealed:not(.moving)").waitFor({ state: "attached" });
     const [theirs, own] = await boardOf(page).locator(".purse b").allInnerTexts();
     await see(region(page, "Result"), `${own} : ${theirs}`);
 

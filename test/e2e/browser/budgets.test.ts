@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser } from "playwright-core";
+import { until } from "../../../devnet/site/passTime";
 import { SHIFT, expectAccessible, picture, scriptsOf } from "./audit";
 import { accountOf, useWallet } from "./holder";
 import { ANIMATED, DEVICES, newPerson, startBrowser, type Person } from "./person";
@@ -10,6 +11,8 @@ import { invite } from "./table";
 const KB = 1_024;
 /** The gzipped script of the first page, which includes the inbox for a player who is signed in. */
 const FIRST_PAGE_KB = 45;
+/** Tells whether the inbox has asked for due votes, which it does only after the code of all its sources has loaded. */
+const HAS_INBOX = `performance.getEntriesByType("resource").some(({ name }) => name.includes("/api/voters/"))`;
 /** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
 const PAGES = [
   ["/play/tic-tac-toe", "main .primary", 140],
@@ -43,6 +46,9 @@ describe("The budgets of a phone that is signed in", () => {
       const { page } = person;
       await page.evaluate(`localStorage.language = "${language}"`);
       await page.goto("/", { waitUntil: "networkidle" });
+      // The network is also idle while a busy page has yet to request its remaining scripts.
+      await page.locator(".hero").waitFor();
+      await until("the inbox", () => page.evaluate<boolean>(HAS_INBOX));
       const [first, faults] = [await scriptsOf(page), [] as string[]];
       const firstKB = [...first.values()].reduce((sum, size) => sum + size, 0);
       if (language === "en") console.log(`      /: ${firstKB.toFixed(1)} kB`);

@@ -104,6 +104,8 @@ describe("A visitor's first minute", () => {
     await see(page.locator(".ending"), `You play as ${name}@guest.`);
     await sheet.waitFor({ state: "detached" });
     expect(await passkeys()).to.have.lengthOf(1);
+    // The board is loaded again after the sheet has closed.
+    await boardOf(page).locator(".tic-tac-toe").waitFor({ state: "attached" });
     await audit(page, "first-win");
     await link(page, "Play online").click();
     await pressAsPlayer(page, "Play now", false);

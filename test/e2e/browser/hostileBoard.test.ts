@@ -28,8 +28,14 @@ describe("A hostile board at a table with stakes", () => {
   const server = createServer(({ url = "" }, response) => response.end(`${leaks.push(url)}`));
   const stun = createSocket("udp4").on("message", () => leaks.push("WebRTC"));
   const folder = temporaryFolder("hostile-");
-  const frameOf = async (page: Page) =>
-    (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
+
+  /** Returns the frame of a board once it has received its table. The page shows whose turn it is before that. */
+  async function frameOf(page: Page): Promise<Frame> {
+    const frame = (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
+    // An evaluation fails if the board replaces the initial empty document at that moment.
+    await until("the board", () => frame.evaluate<boolean>("window.table !== undefined").catch(() => false));
+    return frame;
+  }
 
   /** The distinct transactions that the pages have sent, over HTTP or over a seat's WebSocket. */
   const submitted = new Set<string>();

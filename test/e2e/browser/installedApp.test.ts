@@ -136,12 +136,15 @@ describe("The installed app", () => {
       await host.page.getByRole("button", { name: "Notify me on my turn" }).click();
       await host.page.getByRole("button", { name: "Turn notifications off" }).waitFor();
       await picture(host.page, "notifications");
+      // If the host stayed on the page, the game would start at once, and there would be no reason to call them.
+      await host.page.goto("/help");
       await follow(guest.page, link);
       expect(await deliver(host.page, await service.next())).to.deep.equal([
         "Your opponent is here",
         new URL(link).pathname,
       ]);
 
+      await host.page.goto(link);
       const [first, second] = await bySeats(host.page, guest.page);
       if (first === guest.page) await mark(first, 8);
       expect(await deliver(host.page, await service.next())).to.deep.equal([

@@ -3,10 +3,11 @@ import { MaxUint256, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
+import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
 import { audit } from "./audit";
-import { accountOf, act, balance, button, confirm, position, see } from "./holder";
+import { accountOf, act, balance, button, confirm, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { startPublicPlayground } from "./playground";
 import { chooseTable } from "./table";
@@ -135,6 +136,8 @@ describe("A player without gas, on a site with the default limits", () => {
 
     // The sequencer executes a withdrawal, but no response about it arrives until after a reload.
     await page.goto("/wallet/cash-out");
+    const [account, { provider }] = [await accountOf(page), local.network.home];
+    const before = await provider.getBalance(account);
     await page.route("**/rollup/transactions/*", (route) => route.abort());
     await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()));
     await page.route("**/sponsor/forces", (route) => route.abort());
@@ -149,7 +152,8 @@ describe("A player without gas, on a site with the default limits", () => {
     await audit(page, "pending-row");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     await see(page, /^Withdraw .*: confirmed\./);
-    await position(page, "Withdrawal of").waitFor();
+    // The page does not list a withdrawal that was paid before the reload, so check the payment itself.
+    await until("the withdrawal's payment", async () => (await provider.getBalance(account)) > before);
   }
 
   /** Runs a journey for a new player. Returns its failure together with the text of the page, or nothing. */

@@ -140,6 +140,13 @@ describe("Two people without a wallet", () => {
     await playOut([ada.page, bob.page], /^Send/);
     // Both are paired again by themselves.
     await button(ada.page, "Resign").click();
+    // A third game would replace the result after four seconds, so Ada cannot reach the lobby until her next page load.
+    await ada.page.evaluate(`(() => {
+      const { send } = WebSocket.prototype;
+      WebSocket.prototype.send = function (data) {
+        if (new URL(this.url).pathname !== "/lobby") send.call(this, data);
+      };
+    })()`);
     await button(ada.page, "Yes, resign").click();
     await button(bob.page, "Leave tournament").click();
     await see(region(bob.page, "Result"), /^Quest( complete)?: Twins$/);

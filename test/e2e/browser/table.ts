@@ -76,6 +76,8 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
   await boardOf(page).getByRole("button", { name: hand }).click();
 }
 
+const isTableUrl = (url: string): boolean => url.includes("/table/");
+
 /** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */
 export async function playOut(pages: readonly Page[], name: RegExp): Promise<void> {
   const play = async (page: Page): Promise<void> => {
@@ -83,7 +85,11 @@ export async function playOut(pages: readonly Page[], name: RegExp): Promise<voi
       boardOf(page).getByRole("button", { name, disabled: false }).last(),
       page.locator(".ending"),
     ];
-    for (const limit = AbortSignal.timeout(240_000); !(await ending.isVisible()); limit.throwIfAborted())
+    // In a tournament, the next table replaces the result after a few seconds, which can pass between two checks.
+    const start = page.url();
+    const isAtNextTable = (): boolean => page.url() !== start && [start, page.url()].every(isTableUrl);
+    const hasEnded = async (): Promise<boolean> => (await ending.isVisible()) || isAtNextTable();
+    for (const limit = AbortSignal.timeout(240_000); !(await hasEnded()); limit.throwIfAborted())
       await button.click({ timeout: 1_500 }).catch(() => undefined);
   };
   await Promise.all(pages.map(play));

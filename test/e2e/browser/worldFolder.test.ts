@@ -12,7 +12,7 @@ import { expectAccessible } from "./audit";
 import { SLOW, button, see } from "./holder";
 import { DEVICES, startBrowser } from "./person";
 import { playground } from "./playground";
-import { COUNT_DRAWING, WEBGL, atRest, drawingOf, standsAt, travel } from "./world";
+import { COUNT_DRAWING, WEBGL, atRest, drawingOf, travel } from "./world";
 
 /** Meta's emulation of a headset. */
 const HEADSET = `${readFileSync(join(__dirname, "../../../node_modules/iwer/build/iwer.min.js"), "utf8")};
@@ -92,8 +92,14 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.keyboard.up("d");
     await travel(page, 50, 50);
     await atRest(page);
+    // The walk crosses the next parcel in three seconds, so the page records each parcel that the visitor enters.
+    await page.evaluate(`{
+      const world = document.querySelector(".world");
+      globalThis.entered = [];
+      new MutationObserver(() => entered.push(world.dataset.at)).observe(world, { attributeFilter: ["data-at"] });
+    }`);
     await page.touchscreen.tap(DEVICES.phone.viewport.width / 2, 100);
-    await standsAt(page, "50,49");
+    await until("the parcel to the north", async () => (await page.evaluate<string[]>("entered")).includes("50,49"));
     await travel(page, 50, 50);
     // From above, so that the camera is nearest to this parcel.
     await page.mouse.move(200, 200);

@@ -107,7 +107,8 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     await provider.send("anvil_setBalance", [wallet.address, toQuantity(parseEther("2"))]);
     writeFileSync(join(folder, "password"), "secret", { mode: 0o600 });
     await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
-    first = await freePorts(21_000);
+    // These ports stay unbound for minutes, so they lie below those that `freePort` gives to other tests.
+    first = await freePorts(10_200);
     const [port, { certificate, ca }] = [await freePort(), selfSignedCertificate(folder)];
     // Nothing listens beyond this machine, and no certificate authority is asked.
     proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate };

@@ -451,7 +451,10 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
 
   it("leaves slots for others while one address stalls, and serves seats while all slots are taken", async () => {
     await start();
-    void times(40, () => get("/rollup/hold"));
+    // The first four go ahead, because another thread of the proxy could count the fifth before the fourth is routed.
+    void times(4, () => get("/rollup/hold"));
+    await until("the first requests", async () => sequencer.held.length === 4);
+    void times(36, () => get("/rollup/hold"));
     await until("one address's slots", async () => sequencer.held.length === 8);
     expect((await get("/rollup", { localAddress: "127.0.0.2" })).status).to.equal(200);
     void times(40, (at) => get("/rollup/hold", { localAddress: `127.0.1.${at + 1}` }));

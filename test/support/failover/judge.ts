@@ -41,8 +41,10 @@ export async function judge(
 ): Promise<Verdict> {
   const { rollup, sequencer, beginning } = fixture;
   const last = receipts.reduce((max, { batch }) => Math.max(max, batch), 0);
+  // Anvil shows the state of a new block before its logs, so wait for both.
+  const hasLog = async () => last === 0 || (await rollup.queryFilter(rollup.filters.BatchPosted(last))).length > 0;
   await until(
-    async () => (await rollup.head()).number >= last,
+    async () => (await rollup.head()).number >= last && hasLog(),
     () => `batch ${last} was not posted. ${explain()}`,
   );
 

@@ -10,8 +10,10 @@ const POLL_MS = 50;
 
 function obey(directory: string): void {
   const has = (name: string): boolean => existsSync(join(directory, name));
-  if (has(FAULT.block)) writeFileSync(join(directory, FAULT.blocked), "");
-  while (has(FAULT.block)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
+  if (has(FAULT.block)) {
+    writeFileSync(join(directory, FAULT.blocked), "");
+    while (has(FAULT.block)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
+  }
   if (!has(FAULT.crash)) return;
   rmSync(join(directory, FAULT.crash));
   throw new Error("crashed by a test");

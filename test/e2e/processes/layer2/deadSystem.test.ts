@@ -231,7 +231,13 @@ describe("a layer 2 that nobody serves any more", () => {
     await time.increase(PARAMS.challengeSeconds + PARAMS.openSeconds);
     const node = await Anybody.start(fixture, stranger, join(directory, "first"));
     const { number } = bankOf.layer2.latest.batch;
-    expect(node.events.find(({ kind }) => kind === "freeze_sent")).to.include({ number });
+    // The follower may see the frozen rollup before the challenger has its receipt.
+    const freeze = (): FollowerEvent | undefined => node.events.find(({ kind }) => kind === "freeze_sent");
+    await until(
+      () => freeze() !== undefined,
+      () => "the challenger has not reported the freeze",
+    );
+    expect(freeze()).to.include({ number });
     expect((await rollup.head()).frozen).to.equal(true);
     expect((await rollup.posterOf(stranger)).bond).to.equal(0n);
 

@@ -68,13 +68,14 @@ describe("a sequencer that starves the forced queue", function () {
     const { postedAt } = await rollup.head();
     expect(postedAt + PARAMS.openSeconds > (await layer2.now())).to.equal(true);
     await until(async () => (await rollup.head()).queue > entry, anybody.said);
-    const posters = [keys.sequencer, keys.sequencer, keys.sequencer, keys.other].map(({ address }) => address);
-    expect((await layer1.posters()).slice(0, 4)).to.deep.equal(posters);
     await nodes.sees(EXIT, "Exit", ({ amount, owner }) => {
       expect(Buffer.from(owner)).to.deep.equal(Buffer.from(player(ALICE).address));
       return amount === FORCED;
     });
     await nodes.sees(leafOf.balance(ALICE), "Balance", ({ amount }) => amount === FUNDS - FORCED);
+    // The logs are read last, because anvil shows the state of a new block before it has its logs.
+    const posters = [keys.sequencer, keys.sequencer, keys.sequencer, keys.other].map(({ address }) => address);
+    expect((await layer1.posters()).slice(0, 4)).to.deep.equal(posters);
 
     // Transactions that the starving key still held have no value now.
     await anybody.stop();

@@ -42,6 +42,8 @@ describe("two relayers of one operator and a process that only answers, over one
   this.timeout(3 * TIMEOUT_MS);
   const { signal } = new AbortController();
   const random = new Random(1);
+  /** The hash of the latest exchange on each chain. */
+  const lastSent = new Map<LocalChain, string>();
   let directory: string;
   let server: LocalPostgres;
   let database: string;
@@ -95,7 +97,9 @@ describe("two relayers of one operator and a process that only answers, over one
       await holderOn(other(chain)).getAddress(),
     );
     for (let index = 0; index < count; index++) {
-      await tokenOn(chain).connect(holderOn(chain)).qcpExchange(recipient, parseEther("1"), { gasLimit: GAS_LIMIT });
+      const token = tokenOn(chain).connect(holderOn(chain));
+      const { hash } = await token.qcpExchange(recipient, parseEther("1"), { gasLimit: GAS_LIMIT });
+      lastSent.set(chain, hash);
     }
   }
 
@@ -104,6 +108,13 @@ describe("two relayers of one operator and a process that only answers, over one
   }
 
   async function untilSettled(): Promise<void> {
+    // A lane also looks settled while its next exchange is still waiting for a block.
+    for (const [{ name, provider }, hash] of lastSent) {
+      await until(
+        async () => (await provider.getTransactionReceipt(hash)) !== null,
+        () => `the last exchange on ${name} is not mined`,
+      );
+    }
     let seen: unknown;
     await until(
       async () => {

@@ -11,6 +11,8 @@ import { until } from "../../../support/scenes/operators";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
+/** Only ends the wait for a server that its log has blocked, which never responds. */
+const RESPONSE_MS = 30_000;
 
 /** The write end of a full pipe without a reader. */
 function fullPipe(folder: string): number {
@@ -46,7 +48,7 @@ function startUnread(folder: string, args: readonly string[]) {
 }
 
 const responses = async (port: number): Promise<boolean> =>
-  fetch(`http://127.0.0.1:${port}/health`, { signal: AbortSignal.timeout(1_000) }).then(
+  fetch(`http://127.0.0.1:${port}/health`, { signal: AbortSignal.timeout(RESPONSE_MS) }).then(
     ({ ok }) => ok,
     () => false,
   );

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, SigningKey, concat, id, type BaseContract, type HDNodeWallet } from "ethers";
+import { SigningKey, concat, id, type BaseContract, type HDNodeWallet, type JsonRpcProvider } from "ethers";
 import { ethers } from "hardhat";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,7 +19,7 @@ import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/n
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
 import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../../../../typechain-types";
 import { given, struct } from "../../../support/contracts/stateChannels";
-import { accountOf } from "../../../support/localAccounts";
+import { accountOf, providerAt } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
 
@@ -51,7 +51,7 @@ describe("a watchtower process over anvil", function () {
   before(async () => {
     directory = mkdtempSync(join(tmpdir(), "watchtower-"));
     node = await startAnvil({ chainId: 31337 });
-    provider = new JsonRpcProvider(node.url, 31337, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
+    provider = providerAt(node.url);
     [alice, bob] = [accountOf(0).connect(provider), accountOf(1).connect(provider)];
     const manager = await deploy<AccessManager>("AccessManager", alice.address);
     registry = await deploy<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ContractFactory, JsonRpcProvider, concat, dataSlice, hexlify, toBeHex } from "ethers";
+import { ContractFactory, concat, dataSlice, hexlify, toBeHex, type JsonRpcProvider } from "ethers";
 import hre from "hardhat";
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { TicTacToeSurveyMock__factory, type TicTacToeSurveyMock } from "../../../../../typechain-types";
@@ -13,6 +13,7 @@ import {
   encode,
   type Position,
 } from "../../../../contracts/game/ticTacToeModel";
+import { providerAt } from "../../../../support/localAccounts";
 
 const REJECTED = "0xffffff";
 
@@ -67,7 +68,7 @@ describe("TicTacToe", () => {
 
     before(async () => {
       node = await startAnvil({ chainId: 31_337, args: ["--gas-limit", "1000000000"] });
-      provider = new JsonRpcProvider(node.url, 31_337, { batchMaxCount: 1, staticNetwork: true, cacheTimeout: -1 });
+      provider = providerAt(node.url);
       const signer = await provider.getSigner(0);
       const deploy = async (name: string): Promise<string> => {
         const { abi, bytecode } = await hre.artifacts.readArtifact(name);

@@ -57,6 +57,9 @@ describe("a transaction with blobs", function () {
       store,
       fees: { maxGasPrice: 100n * GWEI, maxBlobGasPrice: GWEI },
       ...QUICK,
+      // anvil can take seconds to mine blobs, which must not cause a replacement unless a test asks for one.
+      stuckMs: GIVE_UP_MS,
+      displacedMs: GIVE_UP_MS,
       timeoutMs: GIVE_UP_MS,
       observe: (event) => events.push(event),
       ...options,
@@ -118,7 +121,7 @@ describe("a transaction with blobs", function () {
 
   it("is replaced by one that pays twice as much of everything, and then by a no-op with an empty blob", async () => {
     await node.rpc("evm_setAutomine", [false]);
-    const given = txManager({ maxBumps: 1 })
+    const given = txManager({ maxBumps: 1, stuckMs: QUICK.stuckMs })
       .submit(request("a"), signal)
       .catch((error: unknown) => error);
     await until(() => events.some(({ kind }) => kind === "given_up"));
@@ -152,10 +155,18 @@ describe("a transaction with blobs", function () {
   it("waits where a pool has other transactions of the account, and gives up nothing", async () => {
     const message = "address already reserved";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
-    const outcome = txManager().submit(request("a"), signal);
-    await until(() => events.filter(({ kind }) => kind === "rejected").length > 4);
-    endpoint.set();
-    expect((await outcome).succeeded).to.equal(true);
+    // The rejections last longer than `stuckMs`. The clock then stops at the next broadcast, while anvil is mining.
+    let stopsAt = Infinity;
+    const clock = { ...QUICK.clock, monotonic: () => Math.min(QUICK.clock.monotonic(), stopsAt) };
+    const observe = (event: TxManagerEvent): void => {
+      events.push(event);
+      if (event.kind !== "rejected" || events.filter(({ kind }) => kind === "rejected").length <= 4) return;
+      endpoint.set();
+      stopsAt = clock.monotonic() + QUICK.rebroadcastMs;
+    };
+    const outcome = await txManager({ clock, observe, stuckMs: QUICK.stuckMs }).submit(request("a"), signal);
+    expect(outcome.succeeded).to.equal(true);
+    expect(stopsAt, "the end of the rejections").to.be.finite;
     expect(events.map(({ kind }) => kind)).not.to.include("given_up");
   });
 });
