@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { QueryClient, QueryObserver } from "@tanstack/preact-query";
+import { QueryClient, QueryObserver } from "@tanstack/query-core";
 import { expect } from "chai";
 import { invalidateAll } from "../../../web/src/chain/invalidateAll";
 

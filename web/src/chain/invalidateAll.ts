@@ -1,4 +1,4 @@
-import type { QueryClient } from "@tanstack/preact-query";
+import type { QueryClient } from "@tanstack/query-core";
 
 /**
  * Invalidates all queries, so that each active one gets the result of a fetch that starts after this call.
