@@ -7,7 +7,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
 import { audit } from "./audit";
-import { accountOf, act, balance, button, confirm, see } from "./holder";
+import { accountOf, act, balance, button, confirm, position, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { startPublicPlayground } from "./playground";
 import { chooseTable } from "./table";
@@ -152,8 +152,10 @@ describe("A player without gas, on a site with the default limits", () => {
     await audit(page, "pending-row");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     await see(page, /^Withdraw .*: confirmed\./);
-    // The page does not list a withdrawal that was paid before the reload, so check the payment itself.
-    await until("the withdrawal's payment", async () => (await provider.getBalance(account)) > before);
+    // The page does not list a withdrawal that was already paid when it was loaded.
+    const isPaid = async (): Promise<boolean> => (await provider.getBalance(account)) > before;
+    if (!(await isPaid())) await position(page, "Withdrawal of").waitFor();
+    await until("the withdrawal's payment", isPaid);
   }
 
   /** Runs a journey for a new player. Returns its failure together with the text of the page, or nothing. */

@@ -433,8 +433,14 @@ describe("EndpointQuorum", () => {
       number = 6n;
     });
 
+    /** Reads without hedging, so that no other endpoint overtakes the first one and cancels its requests. */
     const callsIn = (accepts: (calls: BlockBody["calls"]) => boolean): Promise<BlockBody["calls"]> =>
-      reader().fromBody(number, ({ calls }) => (accepts(calls) ? calls : undefined), signal, emitted);
+      reader({ hedgeMs: TIMEOUT_MS }).fromBody(
+        number,
+        ({ calls }) => (accepts(calls) ? calls : undefined),
+        signal,
+        emitted,
+      );
 
     it("are read without what strangers put into their block", async () => {
       const calls = await callsIn(() => true);

@@ -376,7 +376,8 @@ describe("SimpleTxManager", () => {
   it("takes no nonce from a single endpoint, whatever that says and for however long [CHAIN-9]", async () => {
     for (const result of ["0x1388", "0x0"]) {
       endpoint.set({ kind: "says", method: "eth_getTransactionCount", result });
-      const one = txManager({ endpoints: all() });
+      // A survey waits for both honest endpoints, however slow the node is.
+      const one = txManager({ endpoints: all(), hedgeMs: GIVE_UP_MS });
       for (const key of ["a", "b"]) await one.submit(request(`${key} ${result}`), signal);
     }
     expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1, 2, 3]);
@@ -435,7 +436,7 @@ describe("SimpleTxManager", () => {
     for (const result of ["0x0", "0xde0b6b3a7640000"]) {
       const methods = ["eth_gasPrice", "eth_maxPriorityFeePerGas"];
       endpoint.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
-      expect((await txManager({ endpoints: all() }).prices(signal)).gas).to.equal(fair.gas);
+      expect((await txManager({ endpoints: all(), hedgeMs: GIVE_UP_MS }).prices(signal)).gas).to.equal(fair.gas);
     }
     // Neither does an endpoint that answers long before all others.
     for (const other of others) other.set({ kind: "slow", milliseconds: 600 });

@@ -159,7 +159,7 @@ export class Burners {
         },
       );
       this.moves.set(result, (this.moves.get(result) ?? 0) + 1);
-      const pauseMs = result === "SEQUENCER_UNAVAILABLE" ? RETRY_MS : PACE_MS;
+      const pauseMs = ["SEQUENCER_UNAVAILABLE", "BUSY"].includes(result) ? RETRY_MS : PACE_MS;
       await delay(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }

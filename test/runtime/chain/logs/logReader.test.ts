@@ -26,13 +26,14 @@ describe("LogReader", () => {
 
   async function start(options: {
     readonly bytes?: number;
+    readonly timeoutMs?: number;
     readonly rejection?: (question: LogQuestion) => LogRejection | undefined;
   }): Promise<LogReader> {
     const logs = (from: bigint, to: bigint): Iterable<ChainLog> =>
       options.bytes === undefined ? [] : logsOf(from, to, options.bytes);
-    const { rejection } = options;
+    const { rejection, timeoutMs = 60_000 } = options;
     endpoint = await LogEndpoint.start({ chainId: CHAIN_ID, logs, ...(rejection !== undefined && { rejection }) });
-    const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints: [endpoint.url], timeoutMs: 2_000, hedgeMs: 60_000 });
+    const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints: [endpoint.url], timeoutMs, hedgeMs: 60_000 });
     const unused = (): Promise<never> => Promise.reject(new Error("no header is asked for"));
     return new LogReader(pool, RANGE, unused);
   }
@@ -73,7 +74,10 @@ describe("LogReader", () => {
   }
 
   it("asks for half the blocks where no answer comes in time", async () => {
-    const reader = await start({ rejection: ({ from, to }) => (to - from >= 500n ? "silence" : undefined) });
+    const reader = await start({
+      timeoutMs: 2_000,
+      rejection: ({ from, to }) => (to - from >= 500n ? "silence" : undefined),
+    });
     await readTo(reader, 900n);
     expect(endpoint.questions.map(({ from, to }) => [from, to])).to.deep.equal([
       [1n, 900n],
