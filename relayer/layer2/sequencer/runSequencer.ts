@@ -1,4 +1,5 @@
 import type { FastifyInstance } from "fastify";
+import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import { insist, repeat } from "../../../runtime/async/loop";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
@@ -75,6 +76,8 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const rules = runner.readers.rules.ofSequencer;
   const domain = await domainOf(deps, signal);
   const { digests } = domain;
+  // A takeover needs the last batch's commitments. The KZG thread takes seconds to start, so a standby starts it now.
+  if (config.postgres !== undefined && config.mode !== "calldata") await blobProver.prove(new Uint8Array(BLOB_BYTES));
   const sidecars = new Sidecars(blobProver, clock, emit);
   const poster = new Poster({ chainId, rollup, route: config.mode, reader, txManager, store, sidecars });
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
