@@ -94,7 +94,8 @@ export class LeasedTxManager implements TxManager, GasMarket {
     signal.throwIfAborted();
     const { term } = this;
     if (term?.isReady !== true) {
-      throw new RelayerError("SENDING_ELSEWHERE", "another process holds this account's lease", {
+      const message = "this account is leased to another process, or still has that process's pending transaction";
+      throw new RelayerError("SENDING_ELSEWHERE", message, {
         retriable: true,
         context: { ...this.options.account },
       });

@@ -520,6 +520,8 @@ export class L2Account {
    * @throws `L2_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
    *   `context.message`, or `SEQUENCER_UNAVAILABLE` if the outcome is unknown. After a failed submission, `context`
    *   also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
+   * @throws `SEQUENCER_REJECTED` or `SEQUENCER_UNAVAILABLE` without a `hash` if a read fails before anything is signed,
+   *   for example during a failover. It is safe to repeat the call.
    * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_L2_LEAF` if it does not exist.
    * @throws `UNKNOWN_L2_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
    * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have

@@ -66,15 +66,16 @@ export class NodePeer implements CertificatePeer, L1QueuePeer {
 
   private async get(path: string, signal: AbortSignal): Promise<HttpResponse> {
     const url = peerUrl(this.publicUrl, path);
+    let response: HttpResponse;
     try {
-      const response = await this.request(url, signal);
-      if (response.status === 200) return response;
-      response.body.destroy();
-      throw new Error(`HTTP status ${response.status}`);
+      response = await this.request(url, signal);
     } catch (error) {
       signal.throwIfAborted();
-      throw this.unusable("no answer", error);
+      throw this.unusable("no response", error);
     }
+    if (response.status === 200) return response;
+    response.body.destroy();
+    throw this.unusable(`HTTP status ${response.status}`);
   }
 
   private unusable(reason: string, cause?: unknown): RelayerError {

@@ -77,7 +77,8 @@ export class Poster {
     // Transactions left pending by an earlier process are completed first.
     const outcome = await whileSending(txManager, (term) => this.postNow(sealed, parent, term), signal);
     if (outcome !== undefined) return outcome;
-    throw new RelayerError("SENDING_ELSEWHERE", "another process holds the lease of the posting account", {
+    const message = "the posting account is leased to another process, or still has that process's pending transaction";
+    throw new RelayerError("SENDING_ELSEWHERE", message, {
       retriable: true,
       context: { sender: txManager.address },
     });
