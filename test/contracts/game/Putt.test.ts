@@ -59,6 +59,12 @@ describe("Putt", () => {
     expect((await shoot({ barrier: 2 }, 0.4)).ball[1]).to.be.above(3 + (await shoot({}, 0.4)).ball[1]);
   });
 
+  it("pays nothing for a ball that only crosses a corner of a coin's tile", async () => {
+    const { path, points, coins } = await shoot({ coinRow: 7 }, 0.3, UP + 0.6);
+    expect(path.map((point) => point.map(Math.floor))).to.deep.include([4, 7]);
+    expect([points, coins.length]).to.deep.equal([0, 1]);
+  });
+
   it("returns a ball from water for a second stroke, and ends a hole after eight strokes", async () => {
     expect(await shoot({ barrier: 3 }, 0.3)).to.deep.include({ phase: "splashed", strokes: 2, ball: [4.5, 8.5] });
     expect(await shoot({ barrier: 3, strokes: 6 }, 0.3)).to.include({ phase: "missed", points: 0 });
