@@ -21,4 +21,18 @@ describe("Invalidating all queries", () => {
       expect([client.getQueryData(["file"]), responders.length]).to.deep.equal(["after", 2]);
     });
   }
+
+  it("repeats only the first fetches that match the filters", async () => {
+    const [client, requests] = [new QueryClient(), [] as string[]];
+    const subscriptions = ["rating", "file"].map((key) =>
+      new QueryObserver(client, { queryKey: [key], queryFn: async () => requests.push(key) }).subscribe(
+        () => undefined,
+      ),
+    );
+
+    await invalidateAll(client, { queryKey: ["rating"] });
+    await setImmediate();
+    for (const unsubscribe of subscriptions) unsubscribe();
+    expect(requests).to.deep.equal(["rating", "file", "rating"]);
+  });
 });

@@ -6,6 +6,7 @@ import { ratingIn } from "../../../../../protocol/game/rating";
 import { ask } from "../../../../../sdk/site/server";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
 import { money, readyNetwork, server } from "../../../chain/networkState";
+import { invalidateAll } from "../../../chain/invalidateAll";
 import { queries, useCachedQuery } from "../../../chain/queries";
 import { clockText } from "../../../chain/tableSettings";
 import { t } from "../../../ui/language";
@@ -42,7 +43,7 @@ export function onlineTable(
 /** Fetches the ratings in the players' rows again. */
 export function refreshRatings(owners: readonly string[]): void {
   const keys: readonly unknown[] = owners.map(ratingKey);
-  void queries.invalidateQueries({ predicate: ({ queryKey }) => keys.includes(queryKey.at(-1)) });
+  void invalidateAll(queries, { predicate: ({ queryKey }) => keys.includes(queryKey.at(-1)) });
 }
 
 function RatingOf({ owner, gameId }: { readonly owner: string; readonly gameId: number }) {
