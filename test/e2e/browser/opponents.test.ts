@@ -50,9 +50,14 @@ describe("A player whose opponent is not there", () => {
     await confirm(ada.page);
     const [first, second] = await bySeats(ada.page, bob.page);
     await mark(first, 4);
-    await button(second, "Resign").click();
+    // Both players decide to resign, and the one who confirms too late is told so.
+    for (const page of [first, second]) await button(page, "Resign").click();
     await button(second, "Yes, resign").click();
     await see(first, /^You won/);
+    await button(first, "Yes, resign").click();
+    await see(first, "Your resignation was not sent.");
+    await audit(first, "resignation-not-sent");
+    await button(first, "Cancel").click();
     await second.goto(url);
     await see(second, "This game has started.");
   });

@@ -20,7 +20,7 @@ export interface ClubProps {
 const BADGES: Readonly<Record<Standing, { readonly word: string; readonly text: string }>> = {
   outside: { word: "ended", text: t("Not a member") },
   invited: { word: "sent", text: t("Invited") },
-  short: { word: "low", text: t("Below the cap") },
+  short: { word: "low", text: t("Deposit needed") },
   waiting: { word: "sent", text: t("Not covered yet") },
   covered: { word: "active", text: t("Covered") },
   leaving: { word: "ended", text: t("Leaving") },

@@ -7,7 +7,7 @@ export const CORE_ENTRIES: readonly DirectoryEntry[] = [
   {
     group: "play",
     href: "/",
-    name: t("Games"),
+    name: t("All games"),
     line: t("Play a friend, a stranger or a bot."),
     icon: ICONS.play,
   },

@@ -146,7 +146,7 @@ function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly
               limit,
             })
           : t(
-              "The pool pays up to {limit} per year on all staked COS. Longer lock periods earn a larger share, so your APR can be higher. If you are the only staker, every lock period earns the same APR.",
+              "In total, the pool pays up to {limit} of all staked COS per year. Longer lock periods earn a larger share, so your APR can be higher. If you are the only staker, every lock period earns the same APR.",
               { limit },
             )}{" "}
         {pool.now < pool.fundedUntil
@@ -211,7 +211,7 @@ function CosForm({ site, view }: ViewProps) {
       </ActionForm>
       <p class="muted">
         {term.seconds === 0n
-          ? t("Unstaking takes {wait}. Rewards are paid at the end.", { wait })
+          ? t("Unstaking takes {wait}. Rewards are paid when the stake ends.", { wait })
           : t("No early withdrawal. Rewards are paid at the end.")}
       </p>
       <p class="muted">

@@ -47,7 +47,7 @@ export function findSentence(
 export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   "Layer2.Transfer": "{signer} sent {amount_asset} to {receiver}",
   TransferToNew: "{signer} sent {amount_asset} to {to}",
-  OpenBalance: "{signer} opened a balance",
+  OpenBalance: "{signer} added an asset to an account",
   Withdraw: "{signer} withdrew {amount_asset} from layer 2",
   ItemMint: "{signer} minted {amount_items}",
   ItemTransfer: "{signer} sent {amount_items}",

@@ -57,5 +57,5 @@ export const INVITATIONS: InboxSource = {
   unsolicited: async (account) =>
     (await openInvitations(account))
       .filter(({ players }) => players === undefined)
-      .map((each) => entryOf(each, t("Open invitation"), t("Waiting for players to accept."))),
+      .map((each) => entryOf(each, t("Pending invitation"), t("Waiting for players to accept."))),
 };

@@ -119,5 +119,9 @@ async function exitState(
   const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
   const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
   const time = momentText(until);
-  return { state: t("Processing. Expected by {time}.", { time }), lock: { from, until }, isMoving };
+  return {
+    state: t("Processing. If it is not paid sooner, you can claim it after {time}.", { time }),
+    lock: { from, until },
+    isMoving,
+  };
 }

@@ -15,6 +15,7 @@ import { showSheet } from "../../../ui/Sheet";
 import { timeText } from "../../../ui/text";
 import { ActionForm, Failure } from "../../../chain/useAction";
 import { useArmed } from "../../../ui/useArmed";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { sound } from "../board/sound";
 import { localize } from "../../../chain/games";
 import { stakeText } from "../../../chain/tableSettings";
@@ -126,18 +127,21 @@ function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): 
   return board;
 }
 
+/** Asks the player to confirm a resignation. The sheet stays open until the table has accepted it. */
 function resign(table: Table): void {
+  const send = async (): Promise<void> => {
+    // The game continues behind the sheet, so the empty move may no longer be a resignation.
+    if (table.view.canResign && (await table.play({ move: "0x" })) === undefined) return;
+    throw new UserFacingError(
+      "NOT_RESIGNED",
+      t("Your resignation was not sent. If the game is still in progress, try again in a moment."),
+    );
+  };
   showSheet(t("Resign"), (done) => (
-    <>
+    <ActionForm look="primary" label={t("Yes, resign")} action={() => send().then(done)}>
       <p>{t("You will lose this game and any wager.")}</p>
-      <button class="primary" onClick={done}>
-        {t("Yes, resign")}
-      </button>
-    </>
-  )).then(
-    () => table.play({ move: "0x" }),
-    () => undefined,
-  );
+    </ActionForm>
+  )).catch(() => undefined);
 }
 
 /**
