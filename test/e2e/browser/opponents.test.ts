@@ -10,7 +10,7 @@ import { audit } from "./audit";
 import { accountOf, button, confirm, link, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { boardOf, bySeats, chooseTable, follow, invite, mark, playOut } from "./table";
+import { boardOf, bySeats, chooseTable, follow, invite, mark, playOut, turn } from "./table";
 
 describe("A player whose opponent is not there", () => {
   let browser: Browser;
@@ -50,6 +50,7 @@ describe("A player whose opponent is not there", () => {
     await confirm(ada.page);
     const [first, second] = await bySeats(ada.page, bob.page);
     await mark(first, 4);
+    await turn(second);
     // Both players decide to resign, and the one who confirms too late is told so.
     for (const page of [first, second]) await button(page, "Resign").click();
     await button(second, "Yes, resign").click();

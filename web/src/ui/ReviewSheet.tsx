@@ -7,7 +7,7 @@ import { t } from "./language";
 const ROWS = {
   effect: t("Effect"),
   leaves: t("You pay"),
-  moves: t("From your game balance"),
+  moves: t("Withdrawn first"),
   arrives: t("Amount received"),
   name: t("Name"),
   to: t("To"),
