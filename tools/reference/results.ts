@@ -33,7 +33,8 @@ export function resultPages(root: string): Pages {
   const benchmarks = pageOf([
     "# Benchmarks",
     "These are the results of the last recorded run of each benchmark. Gas figures are the same on every machine. " +
-      "Times and rates depend on the machine, which the first section describes. The programs in " +
+      "Times and rates depend on the machine, which the first section describes. The `layer2` section names a " +
+      "machine for each of its parts. The programs in " +
       "[`tools/bench`](../../../tools/bench) define each measurement.",
     ...files.sort().flatMap((file) => resultsSection(root, file)),
   ]);

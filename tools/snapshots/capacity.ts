@@ -88,7 +88,7 @@ function siteTable({ tables, moveP50Ms, moveP95Ms, lostMoves, siteCores }: Table
     ["Median time for a move to reach the opponent", `${exact(moveP50Ms)} ms`],
     ["95th percentile of that time", `${exact(moveP95Ms)} ms`],
     ["Lost moves", exact(lostMoves)],
-    ["CPU use of all the site's services", `${siteCores} cores`],
+    ["CPU that the site needs to keep the pace", `${siteCores} cores`],
   ];
   return alignedTable(["Measurement", "Result"], rows);
 }
