@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { countStates } from "../../tools/prove/campaigns";
 import { plantAll, plantingGaps, type Plant } from "../../tools/prove/plant";
 import { PLANTS, plantsOf } from "../../tools/prove/plants/all";
+import { run } from "../../tools/prove/programs";
 import { literalsOf, readSuites, type Suite } from "../../tools/prove/suites";
 
 const SOURCE = `contract Sample {
@@ -25,6 +26,12 @@ const plant = (...bugs: readonly Omit<Plant, "breaks">[]): string | undefined =>
 
 describe("npm run prove", () => {
   const suites = readSuites(".");
+
+  it("kills a program that exceeds its time limit, even if it ignores SIGTERM", () => {
+    const { passed, text } = run("sh", ["-c", "trap '' TERM; exec sleep 30"], { timeout: 500 });
+    expect(passed).to.equal(false);
+    expect(text).to.contain("exceeded its time limit");
+  });
 
   it("has a planted bug for every property", () => {
     expect(plantingGaps(suites, PLANTS)).to.deep.equal([]);

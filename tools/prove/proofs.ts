@@ -10,6 +10,22 @@ const COUNTEREXAMPLE = 1;
 /** More iterations than any loop in the proofs needs. A proof that reaches this bound fails. */
 const MAX_LOOP = 40;
 
+/**
+ * The work that Z3 may spend on deciding whether a branch is reachable, in Z3's resource units. Halmos explores every
+ * branch that stays undecided, so a low limit never hides a path.
+ *
+ * This replaces Halmos's timeout of one millisecond. On a busy machine, Z3 sometimes misses such a short timeout and
+ * keeps working on the query (https://github.com/Z3Prover/z3/issues/5702).
+ */
+const BRANCH_RESOURCE_LIMIT = 100_000;
+/** Halmos has no option for the resource limit, so this Python program sets it and then starts Halmos. */
+const START_HALMOS = [
+  "import runpy, z3",
+  `z3.set_param("rlimit", ${BRANCH_RESOURCE_LIMIT})`,
+  'runpy.run_module("halmos", run_name="__main__")',
+].join("\n");
+const SUITE_TIMEOUT_MS = 30 * 60_000;
+
 const resultSchema = z.object({
   name: z.string(),
   exitcode: z.number(),
@@ -21,10 +37,13 @@ const reportSchema = z.object({ test_results: z.record(z.string(), z.array(resul
 function halmos(folder: string, suite: Suite, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const report = join(folder, "halmos.json");
   rmSync(report, { force: true });
-  const options = ["--loop", `${MAX_LOOP}`, "--solver-timeout-assertion", "10m", "--no-status"];
-  const { text } = run("halmos", ["--contract", suite.contract, "--json-output", report, ...options, ...args], {
+  const limits = ["--loop", `${MAX_LOOP}`, "--solver-timeout-branching", "0", "--solver-timeout-assertion", "10m"];
+  const options = ["--contract", suite.contract, "--json-output", report, "--no-status", ...limits, ...args];
+  // Unbuffered output (-u) keeps the results of the finished proofs if the suite times out.
+  const { text } = run("python3", ["-u", "-c", START_HALMOS, ...options], {
     cwd: folder,
     env,
+    timeout: SUITE_TIMEOUT_MS,
   });
   if (!existsSync(report)) return { text, results: [] };
   const { test_results: results } = reportSchema.parse(JSON.parse(readFileSync(report, "utf8")));
