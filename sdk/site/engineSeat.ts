@@ -99,7 +99,7 @@ export class EngineSeat {
   }
 
   private async resign(): Promise<string | undefined> {
-    return this.table?.view.canResign === true ? this.table.play({ move: "0x" }) : "ILLEGAL";
+    return this.table === undefined ? "ILLEGAL" : this.table.resign();
   }
 
   private async sit(session: SessionId, agreed?: TableSettings): Promise<void> {

@@ -54,7 +54,7 @@ export interface TableView {
   readonly position?: Position | undefined;
   /** The seats whose turn it may be. If the rules let several players move at once, this lists all seats. */
   readonly due: readonly number[];
-  /** True if the player can resign now by playing the empty move (`0x`). */
+  /** True if the player can resign now. See `Table.resign`. */
   readonly canResign: boolean;
   /** True once the pot has been paid out. */
   readonly isPaid: boolean;
@@ -247,28 +247,17 @@ export class Table {
    *   reason for rejecting it: `MALFORMED`, `BUSY`, `ILLEGAL` or `NOT_STORED`.
    */
   play(move: Move): Promise<BoardError | undefined> {
-    return this.mutex.runExclusive(async () => {
-      if (!isEncodableMove(move.move)) return "MALFORMED";
-      const { session, seat, position } = this.view;
-      if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
-      const nonce = Number(session.players[seat]?.nonce);
-      if ((move.nonce ?? nonce) !== nonce) return "BUSY";
-      if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
-      const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
-      const saved = withMove(this.saved, { ...move, nonce }, settled);
-      const stored = this.options.store.put(this.name, JSON.stringify(saved));
-      if (
-        !(await stored.then(
-          () => true,
-          () => false,
-        ))
-      )
-        return "NOT_STORED";
-      this.saved = saved;
-      await this.describe(session);
-      this.indexer?.interrupt();
-      return void this.wake();
-    });
+    return this.mutex.runExclusive(() => this.queue(move));
+  }
+
+  /**
+   * Queues a resignation, which is the empty move (`0x`). Unlike `play`, it rejects that move if it means something
+   * else in the current position, such as passing.
+   *
+   * @returns The same as `play`, or `ILLEGAL` if `view.canResign` is false once any update in progress has finished.
+   */
+  resign(): Promise<BoardError | undefined> {
+    return this.mutex.runExclusive(async () => (this.view.canResign ? this.queue({ move: "0x" }) : "ILLEGAL"));
   }
 
   /**
@@ -388,6 +377,30 @@ export class Table {
     if (table === undefined || (!differs && session && table.progress <= progressOf(session.players))) return;
     const whole = await table.whole().catch(() => undefined);
     if (whole !== undefined) await this.take(whole);
+  }
+
+  /** Validates and stores a move, and wakes the `follow` loop. It must be called while holding the mutex. */
+  private async queue(move: Move): Promise<BoardError | undefined> {
+    if (!isEncodableMove(move.move)) return "MALFORMED";
+    const { session, seat, position } = this.view;
+    if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
+    const nonce = Number(session.players[seat]?.nonce);
+    if ((move.nonce ?? nonce) !== nonce) return "BUSY";
+    if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
+    const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
+    const saved = withMove(this.saved, { ...move, nonce }, settled);
+    const stored = this.options.store.put(this.name, JSON.stringify(saved));
+    if (
+      !(await stored.then(
+        () => true,
+        () => false,
+      ))
+    )
+      return "NOT_STORED";
+    this.saved = saved;
+    await this.describe(session);
+    this.indexer?.interrupt();
+    return void this.wake();
   }
 
   private take(session: L2Session): Promise<void> {

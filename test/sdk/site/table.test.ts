@@ -485,6 +485,35 @@ describe("A seat at a table", () => {
   );
 
   it(
+    "queues a player's resignation, but not a spectator's",
+    withGame(async (game) => {
+      const [table, spectator] = [await game.open(), await game.open({}, { player: undefined })];
+      expect([await spectator.resign(), await table.resign()]).to.deep.equal(["ILLEGAL", undefined]);
+      const shown = ticTacToe.read(getBytes(table.view.position?.state ?? "0x"));
+      expect([table.view.isSending, ticTacToe.result(shown)]).to.deep.equal([true, [0, 10_000]]);
+    }),
+  );
+
+  it(
+    "rejects a resignation during an update after which the empty move is a pass",
+    withGame(async (game) => {
+      const rules = await rulesOfCode(SAMPLE_RULES.TicTacToe);
+      const table = await game.open({}, { rules });
+      expect(table.view.canResign).to.equal(true);
+      const result = await new Promise((resolve) => {
+        const pass: Rules["play"] = async (state) => state;
+        rules.play = (...args) => {
+          rules.play = pass;
+          resolve(table.resign());
+          return pass(...args);
+        };
+        table.poll();
+      });
+      expect([result, table.view.isSending]).to.deep.equal(["ILLEGAL", false]);
+    }),
+  );
+
+  it(
     "has the pot paid by the last mover, and offers a spectator no move",
     withGame(async (game) => {
       await game.mark(0, 0, 4, 1, 8);

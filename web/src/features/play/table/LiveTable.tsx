@@ -130,8 +130,7 @@ function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): 
 /** Asks the player to confirm a resignation. The sheet stays open until the table has accepted it. */
 function resign(table: Table): void {
   const send = async (): Promise<void> => {
-    // The game continues behind the sheet, so the empty move may no longer be a resignation.
-    if (table.view.canResign && (await table.play({ move: "0x" })) === undefined) return;
+    if ((await table.resign()) === undefined) return;
     throw new UserFacingError(
       "NOT_RESIGNED",
       t("Your resignation was not sent. If the game is still in progress, try again in a moment."),
