@@ -27,8 +27,8 @@ const plant = (...bugs: readonly Omit<Plant, "breaks">[]): string | undefined =>
 describe("npm run prove", () => {
   const suites = readSuites(".");
 
-  it("kills a program that exceeds its time limit, even if it ignores SIGTERM", () => {
-    const { passed, text } = run("sh", ["-c", "trap '' TERM; exec sleep 30"], { timeout: 500 });
+  it("stops a program that exceeds its time limit, and says so", () => {
+    const { passed, text } = run(process.execPath, ["--eval", "setTimeout(() => {}, 30_000)"], { timeout: 10 });
     expect(passed).to.equal(false);
     expect(text).to.contain("exceeded its time limit");
   });

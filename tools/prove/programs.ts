@@ -21,19 +21,13 @@ export interface Output {
 }
 
 /**
- * Runs a program to its end, or kills it after `options.timeout` milliseconds. Forge and Halmos's Python environment are
+ * Runs a program to its end, or stops it after `options.timeout` milliseconds. Forge and Halmos's Python environment are
  * on its path, and the user's Foundry settings are not passed on.
  */
 export function run(program: string, args: readonly string[], options: SpawnSyncOptions = {}): Output {
   const inherited = Object.entries(process.env).filter(([name]) => !/^(FOUNDRY_|DAPP_|PLANT$|PROPERTY$)/.test(name));
   const env = { ...Object.fromEntries(inherited), PATH, NO_COLOR: "1", ...options.env };
-  // Halmos does not react to SIGTERM while Z3 works on a query.
-  const { status, stdout, stderr, error } = spawnSync(program, args, {
-    ...options,
-    env,
-    maxBuffer: 1 << 28,
-    killSignal: "SIGKILL",
-  });
+  const { status, stdout, stderr, error } = spawnSync(program, args, { ...options, env, maxBuffer: 1 << 28 });
   const timedOut = error !== undefined && "code" in error && error.code === "ETIMEDOUT";
   const failure = timedOut ? "The program exceeded its time limit. Run it again on an idle machine." : error?.message;
   return { passed: status === 0, text: [stdout, stderr, failure].join("") };

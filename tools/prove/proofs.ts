@@ -39,8 +39,7 @@ function halmos(folder: string, suite: Suite, args: readonly string[], env: Node
   rmSync(report, { force: true });
   const limits = ["--loop", `${MAX_LOOP}`, "--solver-timeout-branching", "0", "--solver-timeout-assertion", "10m"];
   const options = ["--contract", suite.contract, "--json-output", report, "--no-status", ...limits, ...args];
-  // Unbuffered output (-u) keeps the results of the finished proofs if the suite times out.
-  const { text } = run("python3", ["-u", "-c", START_HALMOS, ...options], {
+  const { text } = run("python3", ["-c", START_HALMOS, ...options], {
     cwd: folder,
     env,
     timeout: SUITE_TIMEOUT_MS,
