@@ -27,7 +27,7 @@ const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: s
   deliver: [
     t("Deliver"),
     t(
-      "Deliver this message, and any queued before it, using the published signatures. You pay the gas and earn their fees, which appear in your wallet after the acknowledgment is relayed.",
+      "Deliver this message, and any queued before it, using the published signatures. You pay the gas and earn their fees, which you can claim on the Wallet page after the acknowledgment is relayed.",
     ),
   ],
   acknowledge: [

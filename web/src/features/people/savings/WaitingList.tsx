@@ -35,7 +35,7 @@ export function WaitingList(props: SavingsProps) {
         <>
           <p>
             {t(
-              "If the account holder did not schedule this, the key was stolen. Cancel everything, then replace the key together.",
+              "If the account holder did not schedule these transactions, their key was stolen. Cancel the payments now. The account holder and all recovery partners should then replace the key together.",
             )}
           </p>
           <Send action={cancelAll} />
