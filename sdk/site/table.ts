@@ -251,8 +251,8 @@ export class Table {
   }
 
   /**
-   * Queues a resignation, which is the empty move (`0x`). Unlike `play`, it rejects that move if it means something
-   * else in the current position, such as passing.
+   * Queues a resignation, which is the empty move (`0x`). In a two-player game, it rejects that move if it means
+   * something else in the current position, such as passing.
    *
    * @returns The same as `play`, or `ILLEGAL` if `view.canResign` is false once any update in progress has finished.
    */
