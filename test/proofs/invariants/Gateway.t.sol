@@ -126,9 +126,21 @@ contract GatewayCampaign is Campaign {
             delivery.messages.start = source.delivered + 1;
             if (delivery.messages.start == delivery.messages.end) return;
         }
+        uint256 executed = _recipient.executed();
         bool ok = _submit(delivery, _anyActor());
         _check(!ok || delivery.forgery != Forgery.Message, "MSG-3: An altered message is rejected");
-        _check(!ok || delivery.forgery != Forgery.Ack, "MSG-4: An altered acknowledgment is rejected");
+        if (ok && delivery.forgery == Forgery.Ack) {
+            // An acknowledgment whose last sequence number was lowered can look like a repetition, which the gateway
+            // skips. The delivery must then have the same effect as one without any acknowledgments.
+            LaneView memory lane = target.gateway.laneState(source.chainId);
+            uint64 known = target.recorded == 0 ? 0 : target.acks[target.recorded - 1].last;
+            _check(
+                hasMessage && lane.ackSeq == known && lane.ackAcc == target.ackHeads[target.recorded],
+                "MSG-4: An altered acknowledgment is never recorded"
+            );
+            _reach(true, "a forged acknowledgment is skipped as a repetition");
+            if (hasMessage) _execute(source, delivery, executed);
+        }
         _check(!ok || delivery.forgery != Forgery.Gap, "MSG-2: A delivery cannot skip a message");
         _check(!ok || delivery.forgery != Forgery.Signatures, "MSG-6: A delivery needs a quorum of distinct members");
         _reach(delivery.forgery == Forgery.Ack, "an acknowledgment is forged");
@@ -387,9 +399,16 @@ contract GatewayCampaign is Campaign {
         Range memory range = delivery.acks;
         for (uint256 i = range.start; range.end != range.start && i < range.signed; ++i) {
             bytes memory ack = _encode(target.acks[i]);
-            if (delivery.forgery == Forgery.Ack && i + 1 == range.end) ack[_draw(ack.length)] ^= 0x01;
+            if (delivery.forgery == Forgery.Ack && i + 1 == range.end) ack = _alter(target.acks[i]);
             encoded = i < range.end ? bytes.concat(encoded, ack) : bytes.concat(encoded, keccak256(ack));
         }
+    }
+
+    /// @dev Encodes an acknowledgment with one flipped bit, or with the last sequence number of its predecessor.
+    function _alter(Ack memory ack) private returns (bytes memory encoded) {
+        if (_oneIn(2)) return _encode(Ack(ack.first, ack.first - 1, ack.failures, ack.payout));
+        encoded = _encode(ack);
+        encoded[_draw(encoded.length)] ^= 0x01;
     }
 
     /// @dev Signs with a random quorum of an epoch. If `isForged`, the last signature is missing, or is made by an

@@ -46,7 +46,7 @@ export const CROSSCHAIN_PLANTS: Plants = {
       bug: "message.recipientOf()",
     },
     {
-      breaks: ["MSG-4: An altered acknowledgment is rejected"],
+      breaks: ["MSG-4: An altered acknowledgment is never recorded"],
       at: "crosschain/Outbox.sol:_acknowledge",
       code: "acc != resAcc",
       bug: "false",
