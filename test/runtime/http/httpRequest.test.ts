@@ -60,9 +60,10 @@ describe("a relayer's HTTP request", () => {
 
   it("does not pile up an answer that comes byte by byte and never ends", async () => {
     const text = randomBytes(2_000);
-    const { body } = await ask((_, reply) => {
-      reply.writeHead(200, GZIP);
-      for (const byte of gzipSync(text)) reply.write(Uint8Array.of(byte));
+    // The chunks are framed by hand, because the HTTP server of newer Node.js versions merges consecutive writes.
+    const { body } = await ask(({ socket }) => {
+      socket.write("HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ntransfer-encoding: chunked\r\n\r\n");
+      for (const byte of gzipSync(text)) socket.write(`1\r\n${String.fromCharCode(byte)}\r\n`, "latin1");
     });
     const [piece] = (await once(body, "data")) as [Buffer];
     body.destroy();
