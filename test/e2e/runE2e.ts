@@ -1,10 +1,11 @@
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { availableParallelism, constants, setPriority } from "node:os";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { Command } from "commander";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
+import { TEST_HEAP_FLAGS } from "../../tools/testHeap";
 import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
 // Entry point of `npm run test:e2e`. Browser tests run first, on networks with relayers and then on networks without.
@@ -13,9 +14,10 @@ import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 // which the others wait for blocks.
 
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
+const NODE_WHEN_IDLE = ["bash", join(__dirname, "../../tools/whenIdle.sh"), process.execPath] as const;
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
 const ON_ONE_NETWORK = [
-  ...["--max-semi-space-size=64", require.resolve("mocha/bin/mocha.js"), "--timeout", "600000", "--exit"],
+  ...[...TEST_HEAP_FLAGS, require.resolve("mocha/bin/mocha.js"), "--timeout", "600000", "--exit"],
   ...["--require", "tsx/cjs", "--require", require.resolve("../support/beforeTests")],
   ...["--require", require.resolve("./browser/playground")],
 ];
@@ -71,17 +73,13 @@ interface JobOptions {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Lets a process and its future children use only the CPU time that other processes leave. */
-function moveToBackground(pid: number): void {
-  setPriority(pid, constants.priority.PRIORITY_LOW);
-  // With a low priority alone, a process finishes its time slice first, which delays every request between the others.
-  if (process.platform === "linux") spawnSync("chrt", ["--idle", "--all-tasks", "--pid", "0", `${pid}`]);
-}
-
 function startJob(name: string, args: readonly string[], { isBackground, env }: JobOptions = {}): Job {
   const startedAt = performance.now();
-  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...env } });
-  if (isBackground === true && child.pid !== undefined) moveToBackground(child.pid);
+  const [command, ...prefix] = isBackground === true ? NODE_WHEN_IDLE : [process.execPath];
+  const child = spawn(command, [...prefix, ...args], {
+    stdio: ["ignore", "pipe", "pipe"],
+    env: { ...process.env, ...env },
+  });
   const held: (Buffer | string)[] = [];
   let print = (data: Buffer | string): void => void held.push(data);
   for (const output of [child.stdout, child.stderr]) output.on("data", (data: Buffer) => print(data));

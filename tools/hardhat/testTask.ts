@@ -3,6 +3,7 @@ import { TASK_TEST, TASK_TEST_GET_TEST_FILES, TASK_TEST_RUN_MOCHA_TESTS } from "
 import { subtask, task } from "hardhat/config";
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import { testFilesIn } from "../testFiles";
+import { TEST_HEAP_FLAGS } from "../testHeap";
 
 interface TestArgs {
   readonly testFiles: readonly string[];
@@ -34,9 +35,9 @@ subtask(TASK_TEST_RUN_MOCHA_TESTS, async (args: TestArgs, { config, network }, r
   }
   // Hardhat comes first: its ts-node would replace an earlier tsx.
   config.mocha.require = ["hardhat/register", join(SUPPORT, "beforeTests.ts"), join(SUPPORT, "workerChain.ts")];
-  // Workers inherit both. Tests make much short-lived garbage, and the allocator of Hardhat's chain would return freed
-  // memory after 10 ms, to have it cleared again for the next call.
-  process.execArgv.push("--max-semi-space-size=64");
+  // Workers inherit both settings. By default, the allocator of Hardhat's chain returns freed memory after 10 ms, and
+  // has to clear it again for the next call.
+  process.execArgv.push(...TEST_HEAP_FLAGS);
   Object.assign(process.env, { MIMALLOC_PURGE_DELAY: "2000" });
   return runSuper(args);
 });
