@@ -56,6 +56,12 @@ const POOL_ERRORS: readonly (readonly [ofHardhat: string, ofBsc: string])[] = [
   ["Known transaction", "already known"],
   ["Replacement transaction underpriced", "replacement transaction underpriced"],
 ];
+/**
+ * The node is polled when no request has caused a poll for this long, which is about one block. Requests that need the
+ * latest block always poll for it themselves.
+ */
+const MAX_HEAD_AGE_MS = 400;
+/** The interval at which the endpoint checks whether it has to poll. */
 const FOLLOW_MS = 100;
 /**
  * The polling interval while blob transactions are queued. It is shorter because they must reach the node before its
@@ -122,7 +128,9 @@ export class BscEndpoint {
     const { blobs } = this.pool;
     while (!signal.aborted) {
       try {
-        await blobs.follow((await this.chain.follow()).number);
+        if (!blobs.isEmpty || this.chain.sincePollMs >= MAX_HEAD_AGE_MS) {
+          await blobs.follow((await this.chain.follow()).number);
+        }
         await delay(blobs.isEmpty ? FOLLOW_MS : FOLLOW_BLOBS_MS, undefined, { signal });
       } catch {
         // Ignore the error. If the node has stopped, clients get errors from their own requests.

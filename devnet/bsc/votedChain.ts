@@ -10,6 +10,7 @@ export class VotedChain {
   private readonly byNodeHash = new Map<string, VotedBlock>();
   private readonly nodeHashes = new Map<string, string>();
   private latest: VotedBlock | undefined;
+  private polledAt = 0;
   private queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
@@ -28,8 +29,14 @@ export class VotedChain {
     return this.latest as VotedBlock;
   }
 
+  /** The number of milliseconds since the last poll of the node began. */
+  get sincePollMs(): number {
+    return performance.now() - this.polledAt;
+  }
+
   /** Polls the node for its latest block. */
   async follow(): Promise<VotedBlock> {
+    this.polledAt = performance.now();
     const head = await this.show(await this.node.ask<RpcHeader>("eth_getBlockByNumber", ["latest", false]));
     this.latest = head;
     return head;
