@@ -51,6 +51,8 @@ export async function startPostgres(): Promise<LocalPostgres> {
     port,
     user: "relayer",
     password: "relayer",
+    // Tests open many connections, and the server hashes the password for each one, by default 4,096 times.
+    initdbFlags: ["--set", "scram_iterations=1"],
     persistent: true,
     createPostgresUser: process.getuid?.() === 0,
     onLog: (line: string) => output.push(line),
