@@ -1,4 +1,4 @@
-import type { FrameLocator, Page } from "playwright-core";
+import type { FrameLocator, Locator, Page } from "playwright-core";
 import { SLOW, confirm } from "./holder";
 import { pressAsPlayer } from "./person";
 
@@ -78,19 +78,43 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
 
 const isTableUrl = (url: string): boolean => url.includes("/table/");
 
+/** The time limit of the first attempt at a click. */
+const FIRST_CLICK_MS = 1_500;
+/** More button presses than a player needs for any of the games. */
+const MAX_PRESSES = 500;
+
+/**
+ * Presses a button as soon as it appears, unless the game ends first. Throws if neither happens within two minutes.
+ *
+ * A click has to be abandoned if its button is disabled meanwhile. On a busy machine, however, every attempt could
+ * exceed a fixed limit, so the limit doubles whenever a click fails although the button is there.
+ */
+async function pressUnlessEnded(button: Locator, hasEnded: () => Promise<boolean>): Promise<void> {
+  const limit = AbortSignal.timeout(SLOW.timeout);
+  for (let timeout = FIRST_CLICK_MS; !(await hasEnded());) {
+    try {
+      return await button.click({ timeout });
+    } catch (error) {
+      if (limit.aborted) throw error;
+      if (await button.isVisible().catch(() => false)) timeout *= 2;
+    }
+  }
+}
+
 /** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */
 export async function playOut(pages: readonly Page[], name: RegExp): Promise<void> {
   const play = async (page: Page): Promise<void> => {
-    const [button, ending] = [
-      boardOf(page).getByRole("button", { name, disabled: false }).last(),
-      page.locator(".ending"),
-    ];
+    const button = boardOf(page).getByRole("button", { name, disabled: false }).last();
     // In a tournament, the next table replaces the result after a few seconds, which can pass between two checks.
     const start = page.url();
     const isAtNextTable = (): boolean => page.url() !== start && [start, page.url()].every(isTableUrl);
-    const hasEnded = async (): Promise<boolean> => (await ending.isVisible()) || isAtNextTable();
-    for (const limit = AbortSignal.timeout(240_000); !(await hasEnded()); limit.throwIfAborted())
-      await button.click({ timeout: 1_500 }).catch(() => undefined);
+    let isOver = false;
+    const hasEnded = async (): Promise<boolean> =>
+      (isOver ||= (await page.locator(".ending").isVisible()) || isAtNextTable());
+    for (let presses = 0; !isOver; presses++) {
+      if (presses === MAX_PRESSES) throw new Error(`The game at ${start} did not end after ${presses} button presses.`);
+      await pressUnlessEnded(button, hasEnded);
+    }
   };
   await Promise.all(pages.map(play));
 }

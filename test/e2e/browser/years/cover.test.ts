@@ -15,10 +15,12 @@ const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.ge
 
 /** Loads a page again until it shows something: the site keeps the chain's answers for a moment. */
 async function reloadFor(wanted: Locator): Promise<Locator> {
+  // Each attempt waits longer, because on a busy machine every attempt could exceed a fixed limit.
+  let attempts = 0;
   await until(`${wanted}`, async () => {
     await wanted.page().reload();
     await region(wanted.page(), "Your maximum loss").waitFor(SLOW);
-    return wanted.waitFor({ timeout: 1_000 }).then(
+    return wanted.waitFor({ timeout: ++attempts * 1_000 }).then(
       () => true,
       () => false,
     );
