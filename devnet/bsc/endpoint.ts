@@ -57,10 +57,10 @@ const POOL_ERRORS: readonly (readonly [ofHardhat: string, ofBsc: string])[] = [
   ["Replacement transaction underpriced", "replacement transaction underpriced"],
 ];
 /**
- * The node is polled when no request has caused a poll for this long, which is about one block. Requests that need the
- * latest block always poll for it themselves.
+ * The node is polled when no request has caused a poll for this long, which is about one block. The gas price and the
+ * age of a requested state are derived from the last poll, so they can lag by a block.
  */
-const MAX_HEAD_AGE_MS = 400;
+const IDLE_POLL_MS = 400;
 /** The interval at which the endpoint checks whether it has to poll. */
 const FOLLOW_MS = 100;
 /**
@@ -128,7 +128,7 @@ export class BscEndpoint {
     const { blobs } = this.pool;
     while (!signal.aborted) {
       try {
-        if (!blobs.isEmpty || this.chain.sincePollMs >= MAX_HEAD_AGE_MS) {
+        if (!blobs.isEmpty || this.chain.sincePollMs >= IDLE_POLL_MS) {
           await blobs.follow((await this.chain.follow()).number);
         }
         await delay(blobs.isEmpty ? FOLLOW_MS : FOLLOW_BLOBS_MS, undefined, { signal });
