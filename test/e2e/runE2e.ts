@@ -42,11 +42,11 @@ const BACKGROUND = [
 const WITHOUT_RELAYERS = [
   ...["account", "boardIsolation", "boards", "createdGame", "eas", "files", "firstMinute", "friends", "hostileBoard"],
   ...["hostileServer", "installedApp", "login", "names", "oneBalance", "opponents", "pages", "polls", "savings"],
-  ...["starting", "trouble", "world", "worldFolder", "years/singlePlayer"],
+  ...["playOut", "starting", "trouble", "world", "worldFolder", "years/singlePlayer"],
 ].map((name) => `browser/${name}.test.ts`);
 
 /** These files do not use the shared network. They run first, so that it does not idle beside them. */
-const BEFORE_SHARED_NETWORK = ["boardIsolation", "hostileServer", "oneBalance"].map(
+const BEFORE_SHARED_NETWORK = ["boardIsolation", "hostileServer", "oneBalance", "playOut"].map(
   (name) => `browser/${name}.test.ts`,
 );
 

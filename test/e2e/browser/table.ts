@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { SLOW, confirm } from "./holder";
 import { pressAsPlayer } from "./person";
@@ -78,25 +79,29 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
 
 const isTableUrl = (url: string): boolean => url.includes("/table/");
 
+const BUTTON_POLL_MS = 250;
 /** The time limit of the first attempt at a click. */
 const FIRST_CLICK_MS = 1_500;
 /** More button presses than a player needs for any of the games. */
 const MAX_PRESSES = 500;
 
 /**
- * Presses a button as soon as it appears, unless the game ends first. Throws if neither happens within two minutes.
+ * Presses a button as soon as it appears, unless the game ends first. Throws instead of trying again after two minutes.
  *
  * A click has to be abandoned if its button is disabled meanwhile. On a busy machine, however, every attempt could
- * exceed a fixed limit, so the limit doubles whenever a click fails although the button is there.
+ * exceed a fixed limit, so each attempt gets more time than the one before.
  */
 async function pressUnlessEnded(button: Locator, hasEnded: () => Promise<boolean>): Promise<void> {
   const limit = AbortSignal.timeout(SLOW.timeout);
-  for (let timeout = FIRST_CLICK_MS; !(await hasEnded());) {
+  let cause: unknown;
+  for (let attempts = 0; !(await hasEnded()); await delay(BUTTON_POLL_MS)) {
+    if (limit.aborted) throw new Error(`The game has not ended, and ${button} cannot be pressed.`, { cause });
     try {
-      return await button.click({ timeout });
+      // Unlike a locator, a handle does not move on to the board of a tournament's next game.
+      const [element] = await button.elementHandles();
+      if (element !== undefined) return await element.click({ timeout: ++attempts * FIRST_CLICK_MS });
     } catch (error) {
-      if (limit.aborted) throw error;
-      if (await button.isVisible().catch(() => false)) timeout *= 2;
+      cause = error;
     }
   }
 }
