@@ -2,11 +2,15 @@ import { expect } from "chai";
 import { startBrowser } from "./person";
 import { playOut } from "./table";
 
-/** A game of one move. Its board is blocked for two seconds whenever the pointer moves, as on an overloaded machine. */
-const SLOW_GAME = `<p class="ending" hidden>You won</p>
-<div class="board"><iframe srcdoc="<button
-  onpointermove='for (const end = Date.now() + 2000; Date.now() < end; );'
-  onpointerup='parent.document.body.firstChild.hidden = false'>Send</button>"></iframe></div>`;
+/** A game of one move. Until it ends, each animation frame takes 200 ms, as on an overloaded machine. */
+const SLOW_GAME = `<p class="ending" id="result" hidden>You won</p>
+<div class="board"><iframe srcdoc="<button onclick='parent.result.hidden = false'>Send</button>"></iframe></div>
+<script>
+  requestAnimationFrame(function block() {
+    for (const end = Date.now() + 200; Date.now() < end; );
+    if (result.hidden) requestAnimationFrame(block);
+  });
+</script>`;
 
 describe("The test helper playOut", () => {
   it("finishes a game in which every click takes longer than the first attempt allows", async () => {
