@@ -215,11 +215,15 @@ describe("Two people without a wallet", () => {
       await expectAccessible(page);
     }
     await picture(bob.page, "coins-phone");
-    // The sponsor also sends a little gas with a quest's reward, so only the block with the payout counts.
+    // The sponsor also sends a little gas with a quest's reward, possibly in the same block as the payout. That is a
+    // direct transfer, whereas the payout goes through the vault.
     const payoutTo = async (address: string): Promise<bigint> => {
       for (let block = await provider.getBlockNumber(); block > 0; block--) {
         const gain = (await provider.getBalance(address, block)) - (await provider.getBalance(address, block - 1));
-        if (gain > parseEther("0.1")) return gain;
+        if (gain <= parseEther("0.1")) continue;
+        const transactions = (await provider.getBlock(block, true))?.prefetchedTransactions ?? [];
+        const transfers = transactions.filter(({ to }) => to?.toLowerCase() === address.toLowerCase());
+        return transfers.reduce((rest, { value }) => rest - value, gain);
       }
       return 0n;
     };
