@@ -2,7 +2,8 @@ import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helper
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, type AddressLike, type Signer } from "ethers";
-import type { GameAssets, GameQuests, TicTacToe } from "../../../typechain-types";
+import type { GameAssets, GameQuests } from "../../../typechain-types";
+import { deployPureRules } from "../../support/games/pureRules";
 import { deploy } from "../../support/contracts/crosschain";
 import {
   RAKE_BPS,
@@ -420,7 +421,7 @@ describe("GameQuests", () => {
     it("keeps nothing where the rules know no achievements", async () => {
       const fixture = await loaded();
       const { quests, registry, engine, developer, alice, bob } = fixture;
-      const plain = await deploy<TicTacToe>("TicTacToe");
+      const plain = await deployPureRules("TicTacToe");
       await registry.connect(developer).registerGame(await plain.getAddress(), 0, 1_000_000, "", 0);
       const sessionId = await play(fixture, { stake: 0n }, 3n);
       const moves: readonly (readonly [Signer, string])[] = [

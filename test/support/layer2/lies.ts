@@ -6,6 +6,7 @@ import type { Leaf, LeafKind } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { deployPureRules } from "../games/pureRules";
 import { NEVER, OPEN_TABLE, player } from "./ledger";
 import {
   Layer2,
@@ -59,7 +60,7 @@ export interface Scene {
 async function postScene() {
   const fixture = await deployRollup();
   const layer2 = new Layer2(fixture);
-  const rules = await (await ethers.deployContract("TicTacToe")).getAddress();
+  const rules = await (await deployPureRules("TicTacToe")).getAddress();
   await layer2.deposit(ALICE.number, FUNDS);
   await layer2.deposit(BOB.number, FUNDS);
   const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100, callGas: 1_000_000 } as const;

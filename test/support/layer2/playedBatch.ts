@@ -1,7 +1,6 @@
 import { getBytes } from "ethers";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
-import type { TicTacToe } from "../../../typechain-types";
-import { deploy } from "../contracts/crosschain";
+import { deployPureRules } from "../games/pureRules";
 import { NEVER, OPEN_TABLE, player } from "./ledger";
 import { bodyOf, type Layer2, type PostedBatch } from "./rollup";
 
@@ -10,7 +9,7 @@ import { bodyOf, type Layer2, type PostedBatch } from "./rollup";
  * move, a transfer that is refused, and an exit of 30 (leaf 7).
  */
 export async function postPlayedBatches(layer2: Layer2): Promise<readonly [PostedBatch, PostedBatch]> {
-  const game = await deploy<TicTacToe>("TicTacToe", [], layer2.fixture.admin);
+  const game = await deployPureRules("TicTacToe");
   for (const number of [1, 2]) await layer2.deposit(number, 100n);
   await layer2.enqueue({
     kind: "ListGame",

@@ -1,4 +1,4 @@
-import { getBytes, hexlify } from "ethers";
+import { getBytes, hexlify, type Addressable } from "ethers";
 import { ethers, network } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
@@ -8,6 +8,7 @@ import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";
+import { deployPureRules } from "../games/pureRules";
 import { bodyOf } from "./segmentBody";
 import { sampleGame, scriptedGame, type GeneratedGame, type GeneratedSegment } from "./segmentGenerator";
 import { variantsOf } from "./variants";
@@ -43,14 +44,14 @@ export class Twins {
     const verifier = await deployVerifier();
     const evm = await createRulesEvm();
     const codes = new Map<string, Uint8Array>();
-    const deployed = async (name: string): Promise<Uint8Array> => {
-      const address = (await (await ethers.deployContract(name)).getAddress()).toLowerCase();
+    const loadCode = async (rules: Addressable): Promise<Uint8Array> => {
+      const address = (await rules.getAddress()).toLowerCase();
       codes.set(address, getBytes(await ethers.provider.getCode(address)));
       return getBytes(address);
     };
-    const games = [scriptedGame(await deployed("ScriptedGameMock"))];
-    for (const name of ["TicTacToe", "RockPaperScissors", "LiarsDice"]) {
-      games.push(sampleGame(name, await deployed(name)));
+    const games = [scriptedGame(await loadCode(await ethers.deployContract("ScriptedGameMock")))];
+    for (const name of ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const) {
+      games.push(sampleGame(name, await loadCode(await deployPureRules(name))));
     }
     const responses = new RulesBookExecutor({
       rulesAt: async (address, callGas) => {

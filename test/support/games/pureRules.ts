@@ -1,0 +1,22 @@
+import { ethers } from "hardhat";
+import {
+  LiarsDice__factory,
+  RockPaperScissors__factory,
+  TicTacToe__factory,
+  type IGame,
+} from "../../../typechain-types";
+
+const FACTORIES = {
+  TicTacToe: TicTacToe__factory,
+  RockPaperScissors: RockPaperScissors__factory,
+  LiarsDice: LiarsDice__factory,
+};
+
+/**
+ * Deploys a sample game from the normal build, even in a coverage run. Use it for rules that are registered or run
+ * outside the chain. Coverage counters make calls, so instrumented rules are not pure.
+ */
+export async function deployPureRules(name: keyof typeof FACTORIES): Promise<IGame> {
+  const [deployer] = await ethers.getSigners();
+  return new FACTORIES[name](deployer).deploy();
+}
