@@ -7,7 +7,7 @@ import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile"
 import type { Finding } from "../../deploy/finding";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
-import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
+import { deployHome, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorOf } from "../support/expectError";
 import type { DeploymentParameters } from "../../deploy/parameters";
@@ -23,10 +23,12 @@ export async function writeDeploymentFile(): Promise<string> {
   return join(temporaryFolder("deployment-"), "record.json");
 }
 
-/** Deploys a chain, by default the home chain, with its record in a file. */
+/** Deploys a chain, with its deployment file on disk. Without parameters, it restores the chain of `deployHome`. */
 export async function deployed(parameters?: DeploymentParameters): Promise<TasksFixture> {
-  const [file, options] = [await writeDeploymentFile(), await optionsFor(parameters ?? (await homeParameters()))];
-  return { file, deployment: await deploy({ ...options, deploymentStore: fileDeploymentStore(file) }) };
+  const deployment = parameters === undefined ? await deployHome() : await deploy(await optionsFor(parameters));
+  const file = await writeDeploymentFile();
+  await fileDeploymentStore(file).save(deployment.deploymentFile);
+  return { file, deployment };
 }
 
 /** The home chain as it runs. */

@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
-import { clearSnapshots, takeSnapshot, type SnapshotRestorer } from "@nomicfoundation/hardhat-network-helpers";
 import { artifacts, network } from "hardhat";
 import type { Artifact } from "hardhat/types";
 import Mocha from "mocha";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { resetChain } from "../../test/support/sharedFixture";
 import { mochaHooks } from "../../test/support/workerChain";
 import { loadSolc } from "../compiler/solc";
 import type { Codes } from "./compiler";
@@ -49,11 +49,9 @@ export async function prepareTests(): Promise<TestRun> {
     built.set(name, artifact);
     return { ...artifact, bytecode: replaced.get(artifact.contractName) ?? artifact.bytecode };
   };
-  const empty: SnapshotRestorer = await takeSnapshot();
   return async (codes, file, titles, onEnd) => {
     replaced = codes;
-    await empty.restore();
-    await clearSnapshots();
+    await resetChain();
     return firstFailure(resolve(__dirname, "../..", file), titles, onEnd);
   };
 }

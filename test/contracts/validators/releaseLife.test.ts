@@ -1,4 +1,4 @@
-import { loadFixture, reset, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import { ethers } from "hardhat";
@@ -26,9 +26,6 @@ async function running() {
 }
 
 describe("The release schedule", () => {
-  // Other tests may have moved the clock by a century, and a deployment accepts no schedule that begins so late.
-  before(() => reset());
-
   it("pays validators and delegators, period by period, by nobody's leave", async () => {
     const { delegation, token, operators, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule } = token;

@@ -11,6 +11,7 @@ import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/paramete
 import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { namedWallet } from "../namedWallet";
+import { loadSharedFixture } from "../sharedFixture";
 
 /** Remote chain of a lane, simulated by signatures. */
 export const REMOTE_CHAIN = 56n;
@@ -90,9 +91,16 @@ export async function optionsFor(parameters: DeploymentParameters): Promise<Depl
   return { signer: deployer, parameters, deploymentStore: memoryDeploymentStore(), artifacts: testArtifacts };
 }
 
-/** Deploys a handed-over home chain with one lane to a simulated chain, without operators. */
-export async function deployHome(): Promise<Deployment> {
+async function sharedHome(): Promise<Deployment> {
   return deploy(await optionsFor(await homeParameters()));
+}
+
+/**
+ * Returns a handed-over home chain with one lane to a simulated chain, without operators. A process deploys it once, and
+ * every call restores it, which undoes what the test has done on the chain so far.
+ */
+export function deployHome(): Promise<Deployment> {
+  return loadSharedFixture(sharedHome);
 }
 
 /** Deploys a running home chain: four operators registered and epoch 1 published. */
