@@ -1,6 +1,5 @@
 // Loads @nomicfoundation/hardhat-toolbox, or the parts of it that this command needs.
 import { loadsEverything, requestedTask } from "./tools/hardhat/plugins";
-import { getPriority } from "node:os";
 import { subtask, type HardhatUserConfig } from "hardhat/config";
 import {
   TASK_COMPILE_SOLIDITY_CHECK_ERRORS,
@@ -25,6 +24,7 @@ import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
 import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
+import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
 import { isLocalChain } from "./deploy/parameters/localChain";
 import { TASK_MODULES } from "./tasks";
 
@@ -117,9 +117,7 @@ const config: HardhatUserConfig = {
   etherscan: { apiKey: process.env.ETHERSCAN_API_KEY ?? "" },
   sourcify: { enabled: false },
   contractSizer: { strict: true, except: ["mocks/"] },
-  // Three files at a time, each worker with a chain of its own: one of them often waits for other processes. The time
-  // limit only ends a test that hangs. A run at a lowered priority may have to wait long for the CPU.
-  mocha: { timeout: getPriority() > 0 ? 3_600_000 : 600_000, jobs: 3 },
+  mocha: { timeout: TIMEOUT_MS, jobs: workerCount() },
 };
 
 export default config;

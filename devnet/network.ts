@@ -66,11 +66,6 @@ export interface LocalNetworkOptions extends ChainOptions {
   /** Folder for keystores, databases and logs, which is emptied first. */
   readonly directory: string;
   readonly operators: number;
-  /**
-   * Set to false to register the operators without starting their relayers. Cross-chain messages are then not
-   * delivered, and batches are not certified. Defaults to true.
-   */
-  readonly hasRelayers?: boolean;
   readonly onProgress: (line: string) => void;
   /**
    * Set to true to run a sequencer. All operators certify its batches, and the first operator also acts as the
@@ -202,7 +197,7 @@ async function startProcesses(
   operators: readonly LocalOperator[],
   stops: (() => Promise<void>)[],
 ): Promise<Processes> {
-  const { layer2 = false, hasRelayers = true, onProgress } = options;
+  const { layer2 = false, onProgress } = options;
   // If one fails to start, the others still start and must be stopped.
   const track = (starting: Promise<RelayerProcess>): Promise<RelayerProcess> => {
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
@@ -230,10 +225,7 @@ async function startProcesses(
     );
     return sequencer;
   };
-  const [started, sequencer] = await Promise.all([
-    hasRelayers ? startRelayers() : [],
-    layer2 ? startLayer2() : undefined,
-  ]);
+  const [started, sequencer] = await Promise.all([startRelayers(), layer2 ? startLayer2() : undefined]);
   const [second, responding] = started.slice(operators.length);
   return { relayers: started.slice(0, operators.length), second, responding, sequencer };
 }

@@ -6,15 +6,6 @@ export interface Shard {
   readonly count: number;
 }
 
-/** Parses a shard such as `2/4`. */
-export function parseShard(text: string): Shard {
-  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
-  if (index < 1 || index > count) {
-    throw new Error(`Invalid shard "${text}". Use the form i/n, where i is between 1 and n, for example 2/4.`);
-  }
-  return { index, count };
-}
-
 /**
  * Returns the files of one shard, in the order given. Every file belongs to exactly one shard. The shards have about the
  * same total file size, which stands in for the time that their tests take.

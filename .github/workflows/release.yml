@@ -12,6 +12,9 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
 
+  full:
+    uses: ./.github/workflows/full.yml
+
   image:
     uses: ./.github/workflows/image.yml
 
@@ -57,7 +60,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs none of the project's code or dependencies.
   publish:
-    needs: [check, image, build]
+    needs: [check, full, image, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

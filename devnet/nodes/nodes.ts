@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { getPriority, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { HardhatNetworkUserConfig } from "hardhat/types";
@@ -61,8 +61,7 @@ export interface AnvilOptions extends NodeOptions {
   readonly args?: readonly string[];
 }
 
-/** A node inherits a lowered priority, and may then have to wait long for the CPU. */
-const START_TIMEOUT_MS = getPriority() > 0 ? 1_200_000 : 120_000;
+const START_TIMEOUT_MS = 120_000;
 /**
  * Anvil's own limit on persisted states. Each file holds the entire state at one block, which is 2 MB with all
  * contracts deployed.

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { filesOfShard, parseShard } from "../../tools/testShards";
+import { filesOfShard } from "../../tools/testShards";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 describe("Shards of a test run", () => {
@@ -25,14 +25,5 @@ describe("Shards of a test run", () => {
   it("are balanced by file size", () => {
     const bytes = shardsOf(3).map((shard) => shard.reduce((sum, file) => sum + statSync(file).size, 0));
     expect(bytes).to.deep.equal([60, 60, 60]);
-  });
-
-  it("are written as i/n, with i between 1 and n", () => {
-    expect(["1/1", "2/12"].map(parseShard)).to.deep.equal([
-      { index: 1, count: 1 },
-      { index: 2, count: 12 },
-    ]);
-    for (const text of ["", "2", "0/4", "5/4", "1/0", "-1/4", "1.5/4", "1/4/8"])
-      expect(() => parseShard(text), text).to.throw(Error);
   });
 });

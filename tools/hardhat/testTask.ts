@@ -1,9 +1,9 @@
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { TASK_TEST, TASK_TEST_GET_TEST_FILES, TASK_TEST_RUN_MOCHA_TESTS } from "hardhat/builtin-tasks/task-names";
 import { subtask, task } from "hardhat/config";
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import { testFilesIn } from "../testFiles";
-import { TEST_HEAP_FLAGS } from "../testHeap";
+import { LONG_TIMEOUT_MS, TEST_ENVIRONMENT, TEST_HEAP_FLAGS } from "../testWorkers";
 
 interface TestArgs {
   readonly testFiles: readonly string[];
@@ -11,8 +11,6 @@ interface TestArgs {
 }
 
 const SUPPORT = join(__dirname, "../../test/support");
-/** The processes of a coverage run attach counters to their chain, which the root hooks could replace. */
-const measuresCoverage = process.env.SOLIDITY_COVERAGE === "true";
 
 // Without arguments, `hardhat test` does what `npm test` does. The gas reporter cannot collect from parallel processes,
 // and only the contracts' tests make typical calls, so with the reporter it does what `npm run gas` does.
@@ -29,15 +27,16 @@ subtask(TASK_TEST_GET_TEST_FILES, async ({ testFiles }: Pick<TestArgs, "testFile
 
 // Installs the root hooks. Mocha's `require` option only takes effect in the workers of a parallel run.
 subtask(TASK_TEST_RUN_MOCHA_TESTS, async (args: TestArgs, { config, network }, runSuper): Promise<unknown> => {
+  const hasEndToEnd = args.testFiles.some((file) => file.startsWith(join(config.paths.tests, "e2e", sep)));
+  if (hasEndToEnd || process.env.DEEP === "1") config.mocha.timeout = LONG_TIMEOUT_MS;
   if (!args.parallel) {
-    const hasHooks = network.name === HARDHAT_NETWORK_NAME && !measuresCoverage;
+    const hasHooks = network.name === HARDHAT_NETWORK_NAME;
     return runSuper(hasHooks ? { ...args, testFiles: [join(SUPPORT, "serialRun.ts"), ...args.testFiles] } : args);
   }
   // Hardhat comes first: its ts-node would replace an earlier tsx.
   config.mocha.require = ["hardhat/register", join(SUPPORT, "beforeTests.ts"), join(SUPPORT, "workerChain.ts")];
-  // Workers inherit both settings. By default, the allocator of Hardhat's chain returns freed memory after 10 ms, and
-  // has to clear it again for the next call.
+  // Workers inherit both settings.
   process.execArgv.push(...TEST_HEAP_FLAGS);
-  Object.assign(process.env, { MIMALLOC_PURGE_DELAY: "2000" });
+  Object.assign(process.env, TEST_ENVIRONMENT);
   return runSuper(args);
 });

@@ -20,8 +20,6 @@ const OPTIONS = {
   artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
   onProgress: (line: string) => console.log(`    ${line}`),
   pollMs: POLL_MS,
-  // `runE2e.ts` sets this variable for the files that need no relayers.
-  hasRelayers: process.env.WITHOUT_RELAYERS === undefined,
 };
 
 const directory = temporaryFolder("browser-");

@@ -1,0 +1,40 @@
+import { availableParallelism, totalmem } from "node:os";
+
+/**
+ * V8 flags for processes that run many tests. Such a process loads large libraries and produces much short-lived
+ * garbage, so these flags trade memory for fewer garbage collections, and keep compiled functions between test files.
+ */
+export const TEST_HEAP_FLAGS = [
+  "--min-semi-space-size=64",
+  "--max-semi-space-size=64",
+  "--initial-old-space-size=1024",
+  "--no-flush-bytecode",
+] as const;
+
+/**
+ * Environment variables for processes that run many tests. By default, the allocator of Hardhat's chain returns freed
+ * memory to the operating system after 10 ms, and that memory must be zeroed again for the next call.
+ */
+export const TEST_ENVIRONMENT = { MIMALLOC_PURGE_DELAY: "2000" } as const;
+
+/** The time after which a test of `npm test` counts as hanging. The slowest of them needs a few CPU seconds. */
+export const TIMEOUT_MS = 100_000;
+/** The same limit for end-to-end tests, tests at their full size, and tests of instrumented contracts. */
+export const LONG_TIMEOUT_MS = 600_000;
+
+/** The memory to reserve for a worker: 2 GB for itself, and 1 GB for the chains and databases that it starts. */
+const BYTES_PER_WORKER = 3 * 2 ** 30;
+
+/** Returns the memory of this machine, or the limit of this container if that is lower. */
+function memoryLimit(): number {
+  return Math.min(totalmem(), process.constrainedMemory() || Infinity);
+}
+
+/**
+ * Returns the number of test files to run at a time. There is one more worker than cores, because one of them is often
+ * waiting for another process, but only as many as fit into the memory. Mocha needs two to use workers at all.
+ */
+export function workerCount(cores = availableParallelism(), memoryBytes = memoryLimit()): number {
+  const fitting = Math.floor(memoryBytes / BYTES_PER_WORKER);
+  return Math.max(2, Math.min(cores + 1, fitting));
+}
