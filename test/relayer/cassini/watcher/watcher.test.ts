@@ -7,6 +7,7 @@ import { Store } from "../../../../relayer/store/store";
 import { LANE, catchUp } from "../../../support/endpoints/catchUp";
 import { FakeChain } from "../support/fakeChain";
 import { LongLane } from "../../../support/endpoints/longLane";
+import { codeOf } from "../../../support/expectError";
 import { epochOf } from "../../../support/scenes/operators";
 
 const { signal } = new AbortController();
@@ -218,6 +219,23 @@ describe("Watcher of a chain that makes several headers final at once", () => {
     const headers = await store.blocks.headers(LANE, -1n, 100);
     for (const { header } of headers) expect(header).to.deep.equal(chain.headerAt(header.sourceBlock));
     expect(headers.at(-1)?.header.toSeq).to.equal(8n);
+  });
+
+  it("records nothing from a single page of logs that lacks the last proven message [CASSINI-1]", async () => {
+    const logs = new SharedLogs(LANE.sourceGateway, chain);
+    const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
+    const watcher = new Watcher(LANE, deps);
+    await watcher.step(signal);
+    const cursor = await store.lanes.cursor(LANE);
+    chain.send();
+    chain.settle();
+    chain.tamper = () => [];
+    expect(await codeOf(watcher.step(signal))).to.equal("LOGS_INCOMPLETE");
+    expect(await store.lanes.cursor(LANE)).to.equal(cursor);
+
+    chain.tamper = (found) => found;
+    expect(await watcher.step(signal)).to.equal(true);
+    expect(await store.blocks.lastMessage(LANE)).to.have.property("seq", 1n);
   });
 
   for (const [where, blocks] of [
