@@ -255,6 +255,34 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
+  it("recovers and posts again if layer 1 rolls back to the final batch after several checkpoints [SEQ-4]", async () => {
+    const chain = funded();
+    const directory = newDirectory();
+    const first = await begin(directory, chain, { checkpointBytes: 1 });
+    const { sequencer, events } = first;
+    const postTransfer = async (nonce: bigint): Promise<bigint> => {
+      const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, nonce)]);
+      if (result === undefined || !("receipt" in result)) throw new Error("The transfer was rejected.");
+      const { batch } = result.receipt.place;
+      await until(() => events.some((event) => event.kind === "checkpointed" && event.batch === batch));
+      await until(() => sequencer.progress.posted >= batch);
+      return batch;
+    };
+    const final = await postTransfer(0n);
+    sequencer.progress.final = final;
+    for (const nonce of [1n, 2n, 3n]) await postTransfer(nonce);
+    // A running sequencer would post its recent batches again from memory, without reading a checkpoint.
+    await first.stop();
+    const { batch } = chain.latest;
+
+    chain.batches.splice(Number(final) + 1);
+    const second = await start(chain, directory);
+    await until(() => chain.latest.batch.number >= batch.number);
+    expect(chain.latest.batch.state).to.deep.equal(batch.state);
+    expect(balance(second, 1)).to.equal(1_000_028n);
+    await second.stop();
+  });
+
   it("goes on where another's batch in the place of its own is undone before it is final", async () => {
     const [chain, elsewhere] = [funded(), funded()];
     fund(elsewhere, 1);
