@@ -72,7 +72,10 @@ export function openPostgres<Tables>(
   };
 }
 
-/** PostgreSQL dialect whose idle transactions time out. */
+/**
+ * PostgreSQL dialect whose transactions time out when idle, and whose commits wait for the disk and for any synchronous
+ * replica. A statement outside a transaction follows the server's defaults, so use a transaction for durable data.
+ */
 class BoundedDialect extends PostgresDialect {
   constructor(
     private readonly pool: PostgresPool,
@@ -94,10 +97,11 @@ class BoundedDriver extends PostgresDriver {
     super({ pool });
   }
 
-  // The timeout is set per transaction, because connection poolers reject it as a connection parameter or share the
+  // Each transaction sets these itself, because connection poolers reject them as connection parameters or share the
   // connection with other clients.
   override async beginTransaction(connection: DatabaseConnection): Promise<void> {
-    const begin = `begin; set local idle_in_transaction_session_timeout = ${this.idleMs}`;
+    const timeout = `set local idle_in_transaction_session_timeout = ${this.idleMs}`;
+    const begin = `begin; ${timeout}; set local synchronous_commit = on`;
     await connection.executeQuery(CompiledQuery.raw(begin));
   }
 }

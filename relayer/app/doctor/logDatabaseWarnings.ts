@@ -5,7 +5,6 @@ const GUIDE = "See docs/guides/operate/failover.md#prepare-the-database";
 
 interface Replication {
   readonly standbys: string;
-  readonly commit: string;
   readonly replicas: bigint;
 }
 
@@ -22,9 +21,7 @@ export async function logDatabaseWarnings(
   const { db, close } = openPostgres(postgres, () => undefined);
   try {
     const { rows } = await sql<Replication>`select current_setting('synchronous_standby_names') as standbys,
-      current_setting('synchronous_commit') as commit, (select count(*) from pg_stat_replication) as replicas`.execute(
-      db,
-    );
+      (select count(*) from pg_stat_replication) as replicas`.execute(db);
     const problems = rows.flatMap(replicationProblems);
     for (const [setting, url] of Object.entries(others)) {
       // A role is a member of itself, and a superuser counts as a member of every role.
@@ -40,15 +37,12 @@ export async function logDatabaseWarnings(
   }
 }
 
-function replicationProblems({ standbys, commit, replicas }: Replication): string[] {
+function replicationProblems({ standbys, replicas }: Replication): string[] {
   if (standbys === "") {
     const loss = "so acknowledged transactions are lost if the database fails over.";
     const exception = "Ignore this only if your provider replicates the disk synchronously.";
     return [`the database has no synchronous replica, ${loss} Set synchronous_standby_names. ${exception}`];
   }
-  // The log overrides this setting for its own statements, but the transactions of the posting key do not.
-  if (commit === "off" || commit === "local")
-    return [`synchronous_commit is ${commit}, so a failover can lose the posting key's transactions. Set it to on.`];
   return replicas === 0n ? ["the database's synchronous replica is not connected, so every commit waits for it."] : [];
 }
 

@@ -1,4 +1,5 @@
 import type { Kysely, Selectable } from "kysely";
+import { atomically } from "../atomically";
 import type { Schema } from "../schema";
 
 /** Identifies a `StateChannels` contract by its chain and address. */
@@ -56,23 +57,25 @@ export class ChannelRepository {
       ended_at: null,
       stored_at: BigInt(storedAt),
     };
-    const result = await this.db
-      .insertInto("watched_channels")
-      .values({
-        chain_id: contract.chainId,
-        contract: contract.channels.toLowerCase(),
-        channel_id: channel.channelId,
-        challenge_seconds: channel.challengeSeconds,
-        responses: 0n,
-        ...content,
-      })
-      .onConflict((conflict) =>
-        conflict
-          .columns(["chain_id", "contract", "channel_id"])
-          .doUpdateSet(content)
-          .where("watched_channels.version", "<", content.version),
-      )
-      .executeTakeFirst();
+    const result = await atomically(this.db, (tx) =>
+      tx
+        .insertInto("watched_channels")
+        .values({
+          chain_id: contract.chainId,
+          contract: contract.channels.toLowerCase(),
+          channel_id: channel.channelId,
+          challenge_seconds: channel.challengeSeconds,
+          responses: 0n,
+          ...content,
+        })
+        .onConflict((conflict) =>
+          conflict
+            .columns(["chain_id", "contract", "channel_id"])
+            .doUpdateSet(content)
+            .where("watched_channels.version", "<", content.version),
+        )
+        .executeTakeFirst(),
+    );
     return (result.numInsertedOrUpdatedRows ?? 0n) > 0n;
   }
 

@@ -161,11 +161,15 @@ export class EvidenceRepository {
       found_at: BigInt(evidence.foundAt),
       closed_at: null,
     };
-    const result = await this.db
-      .insertInto("evidence")
-      .values({ validator: evidence.validator.toLowerCase(), ...row })
-      .onConflict((conflict) => conflict.column("validator").doUpdateSet(row).where("evidence.status", "=", "expired"))
-      .executeTakeFirst();
+    const result = await atomically(this.db, (tx) =>
+      tx
+        .insertInto("evidence")
+        .values({ validator: evidence.validator.toLowerCase(), ...row })
+        .onConflict((conflict) =>
+          conflict.column("validator").doUpdateSet(row).where("evidence.status", "=", "expired"),
+        )
+        .executeTakeFirst(),
+    );
     return (result.numInsertedOrUpdatedRows ?? 0n) > 0n;
   }
 

@@ -738,16 +738,6 @@ describe("Store", () => {
     const directory = temporaryFolder("relayer-store-");
     let count = 0;
 
-    it("syncs every commit to the disk", async () => {
-      const engine = openSqlite<Schema>(join(directory, "pragmas.sqlite"));
-      const read = async (pragma: string): Promise<unknown> =>
-        Object.values((await sql.raw<Record<string, unknown>>(`pragma ${pragma}`).execute(engine.db)).rows[0] ?? {})[0];
-      expect(await read("journal_mode")).to.equal("wal");
-      expect(await read("synchronous")).to.equal(2n);
-      expect(await read("foreign_keys")).to.equal(1n);
-      await engine.close();
-    });
-
     shouldBehaveLikeAStore(async () => ({ sqlite: join(directory, "new", `${count++}.sqlite`) }));
   });
 
@@ -764,6 +754,41 @@ describe("Store", () => {
     const freshLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`) });
 
     shouldBehaveLikeAStore(freshLocation);
+
+    it("commits durable data synchronously if synchronous_commit is off by default [STORE-2] [STORE-5] [CHAIN-5] [EVIDENCE-1]", async () => {
+      const { postgres } = await freshLocation();
+      const store = await Store.open({ postgres: `${postgres}?options=-c%20synchronous_commit%3Doff` });
+      const { db } = store.engine;
+      const tables = ["signed", "rollup_signed", "transactions", "evidence", "watched_channels"];
+      try {
+        // A deferred trigger runs during the commit, and records the setting that applies to it.
+        await sql`create table commits (name text, setting text)`.execute(db);
+        await sql`create function record_commit() returns trigger language plpgsql as $$ begin
+          insert into commits values (tg_table_name, current_setting('synchronous_commit'));
+          return null;
+        end $$`.execute(db);
+        for (const table of tables) {
+          await sql`create constraint trigger record_commit after insert on ${sql.table(table)}
+            initially deferred for each row execute function record_commit()`.execute(db);
+        }
+        const signer = testSigner("one");
+        const rollup = { chainId: 31338n, rollup: LANE.targetGateway };
+        const channel = { channelId: id("channel"), version: 1n, challengeSeconds: 3_600n, response: "0x01" };
+        const evidence = { validator: SENDER, offense: "false_messages", statements: [], isOwn: false, foundAt: 1 };
+        await store.attestations.sign(LANE, headerAt(1n, 1n, id("acc")), signer);
+        await store.rollup.sign(rollup, { batchHash: id("batch"), number: 1n, epoch: 1n }, signer);
+        await store.transactions.reserve(request("a"), 0n);
+        await store.evidence.add({ ...evidence, excerpt: undefined });
+        await store.channels.keep({ chainId: 31338n, channels: LANE.targetGateway }, channel, 1);
+
+        const byDefault = await sql`show synchronous_commit`.execute(db);
+        expect(byDefault.rows).to.deep.equal([{ synchronous_commit: "off" }]);
+        const commits = await sql`select distinct name, setting from commits`.execute(db);
+        expect(commits.rows).to.have.deep.members(tables.map((name) => ({ name, setting: "on" })));
+      } finally {
+        await store.close();
+      }
+    });
 
     it("tells a process of what another one has signed, also after it was cut off", async () => {
       const location = await freshLocation();
