@@ -1,5 +1,6 @@
-import { mkdir, open, readFile, rename } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../applications";
@@ -112,7 +113,7 @@ export function memoryDeploymentStore(): DeploymentStore {
 }
 
 /** Returns a store that replaces the file atomically, so that a crash leaves either the old or the new version. */
-export function fileDeploymentStore(path: string): DeploymentStore {
+export function fileDeploymentStore(path: string, fs = nodeFileSystem): DeploymentStore {
   return {
     async load() {
       let text: string;
@@ -131,16 +132,9 @@ export function fileDeploymentStore(path: string): DeploymentStore {
       }
     },
     async save(deploymentFile) {
-      await mkdir(dirname(path), { recursive: true });
-      const draft = `${path}.${process.pid}.tmp`;
-      const file = await open(draft, "w");
-      try {
-        await file.writeFile(`${JSON.stringify(deploymentFile, undefined, 2)}\n`);
-        await file.sync();
-      } finally {
-        await file.close();
-      }
-      await rename(draft, path);
+      const text = `${JSON.stringify(deploymentFile, undefined, 2)}\n`;
+      await createFolder(fs, dirname(path));
+      await replaceFile(fs, path, text, { temporary: `${path}.${process.pid}.tmp` });
     },
   };
 }

@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
+import { createFolder, nodeFileSystem, type FileSystem } from "../../sdk/store/fileSystem";
 import { AttestationRepository } from "./repositories/attestationRepository";
 import { BalanceRepository } from "./repositories/balanceRepository";
 import { BlockRepository } from "./repositories/blockRepository";
@@ -91,10 +93,10 @@ export class Store extends Repositories {
   static async open(
     location: StoreLocation,
     onIdleError: (error: Error) => void = () => undefined,
-    limits: { readonly queryTimeoutMs?: number } = {},
+    options: { readonly queryTimeoutMs?: number; readonly fs?: FileSystem } = {},
   ): Promise<Store> {
-    if ("sqlite" in location) return openFile(location.sqlite);
-    return new Store(await migrated(openPostgres(location.postgres, onIdleError, limits)));
+    if ("sqlite" in location) return openFile(location.sqlite, options.fs);
+    return new Store(await migrated(openPostgres(location.postgres, onIdleError, options)));
   }
 
   /**
@@ -167,11 +169,13 @@ export class Store extends Repositories {
   }
 }
 
-async function openFile(path: string): Promise<Store> {
+async function openFile(path: string, fs = nodeFileSystem): Promise<Store> {
   let store: Store | undefined;
   try {
     store = new Store(await migrated(openSqlite(path)));
     await store.check();
+    // SQLite flushes the folder of its files, but not the parents of that folder, which may be new.
+    if (path !== ":memory:") await createFolder(fs, dirname(path));
     return store;
   } catch (error) {
     await store?.close();

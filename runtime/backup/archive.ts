@@ -1,11 +1,10 @@
-import { createReadStream, createWriteStream, existsSync, statfsSync } from "node:fs";
-import { mkdir, rename, rm } from "node:fs/promises";
+import { createReadStream, existsSync, statfsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Readable, pipeline as connect } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { constants, createGunzip, createGzip } from "node:zlib";
 import * as z from "zod";
-import { syncFolder } from "../../sdk/store/syncFolder";
+import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { RelayerError } from "../errors";
 import { BUILD, dataTooNew } from "../version";
 import { ByteReader, damagedBackup } from "./byteReader";
@@ -96,6 +95,7 @@ export interface WriteOptions {
   readonly signal: AbortSignal;
   /** The base-2 logarithm of scrypt's N. Only tests lower it. */
   readonly cost?: number;
+  readonly fs?: FileSystem;
 }
 
 /**
@@ -107,23 +107,24 @@ export async function writeArchive(
   path: string,
   manifest: Manifest,
   files: AsyncIterable<ArchivedFile>,
-  { password, signal, cost }: WriteOptions,
+  { password, signal, cost, fs = nodeFileSystem }: WriteOptions,
 ): Promise<void> {
   if (existsSync(path)) throw backupFailed(`${path} already exists, and is never overwritten. Choose another name.`);
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  await createFolder(fs, dirname(path), 0o700);
   const partial = `${path}.${crypto.randomUUID()}.partial`;
   try {
     await pipeline(
       records(manifest, files, dirname(path)),
       createGzip({ level: constants.Z_BEST_SPEED, chunkSize: PIECE_BYTES }),
       (plain: AsyncIterable<Uint8Array>) => encrypt(plain, password, cost),
-      createWriteStream(partial, { flags: "wx", mode: 0o600, flush: true }),
+      (encrypted: AsyncIterable<Uint8Array>) =>
+        fs.writeFile(partial, encrypted, { flag: "wx", mode: 0o600, flush: true }),
       { signal },
     );
-    await rename(partial, path);
-    await syncFolder(dirname(path));
+    await fs.rename(partial, path);
+    await syncFolder(fs, dirname(path));
   } finally {
-    await rm(partial, { force: true });
+    await fs.rm(partial, { force: true });
   }
 }
 

@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
-import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { syncFolder } from "../../sdk/store/syncFolder";
+import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { RelayerError } from "../errors";
 import { requireUsable } from "../files/unusableFile";
 import { readArchive, type ArchivedFile, type Manifest } from "./archive";
@@ -19,6 +18,7 @@ export interface RestoreOptions {
   readonly config: string;
   readonly password: string;
   readonly signal: AbortSignal;
+  readonly fs?: FileSystem;
 }
 
 const refused = (message: string): RelayerError => new RelayerError("RESTORE_REFUSED", message);
@@ -57,21 +57,25 @@ export async function checkBackup(path: string, options: RestoreOptions): Promis
  * @throws RESTORE_REFUSED if a different file is in the way, or the errors of {@link checkBackup}.
  */
 export async function restoreBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
+  const { fs = nodeFileSystem } = options;
   const missing = await missingFiles(path, options);
   const config = resolve(options.config);
   const draftOf = (target: string): string => `${target}.restoring`;
   const drafted: string[] = [];
+  // This includes the folders of files that an interrupted restore has written, because it may not have flushed them.
+  const folders = new Set<string>();
   try {
     const manifest = await read(path, options, async ({ bytes }, target) => {
+      if (!folders.has(dirname(target))) await createFolder(fs, dirname(target), 0o700);
+      folders.add(dirname(target));
       if (!missing.has(target)) return;
-      await mkdir(dirname(target), { recursive: true, mode: 0o700 });
       drafted.push(target);
-      await rm(draftOf(target), { force: true });
-      await writeFile(draftOf(target), bytes, { flag: "wx", mode: 0o600, flush: true });
+      await fs.rm(draftOf(target), { force: true });
+      await fs.writeFile(draftOf(target), bytes, { flag: "wx", mode: 0o600, flush: true });
     });
     const publish = async (targets: readonly string[]): Promise<void> => {
-      for (const target of targets) await rename(draftOf(target), target);
-      for (const folder of new Set(targets.map((target) => dirname(target)))) await syncFolder(folder);
+      for (const target of targets) await fs.rename(draftOf(target), target);
+      for (const folder of folders) await syncFolder(fs, folder);
     };
     // The configuration comes last, so that the program cannot start on a part of its data.
     await publish(drafted.filter((target) => target !== config));
@@ -83,7 +87,7 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
       `npm run ${options.program} -- run --config ${options.config}`,
     ];
   } finally {
-    for (const target of drafted) await rm(draftOf(target), { force: true });
+    for (const target of drafted) await fs.rm(draftOf(target), { force: true });
   }
 }
 

@@ -1,4 +1,5 @@
-import { readFile, rename, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
+import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import { unlessMissing } from "../files/unlessMissing";
 
 /**
@@ -14,12 +15,15 @@ export const RESTORE_MARKER = "restored";
  * The first call after a restore stores the point in the marker, so that it survives restarts.
  * @param now Returns the current point, in any unit that only grows.
  */
-export async function restorePoint(marker: string, now: () => Promise<bigint>): Promise<bigint | undefined> {
+export async function restorePoint(
+  marker: string,
+  now: () => Promise<bigint>,
+  fs = nodeFileSystem,
+): Promise<bigint | undefined> {
   const stored = await unlessMissing(readFile(marker, "utf8"));
   if (stored === undefined) return undefined;
   if (stored !== "") return BigInt(stored);
   const point = await now();
-  await writeFile(`${marker}.new`, `${point}`, { flush: true });
-  await rename(`${marker}.new`, marker);
+  await replaceFile(fs, marker, `${point}`);
   return point;
 }

@@ -1,7 +1,5 @@
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
-import { syncFolder } from "../../sdk/store/syncFolder";
+import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import { withoutPassword } from "../backup/dataItems";
 import { RelayerError, describeError } from "../errors";
 import { movedMarker, whereMoved } from "../files/movedData";
@@ -46,7 +44,11 @@ export const copyDiffers = (path: string): RelayerError =>
  * @param say Receives a line of progress for the operator.
  * @throws MOVE_FAILED if there is no database to move to, if the program is running, or if a copy fails.
  */
-export async function moveToPostgres(moves: readonly Move[], say: (line: string) => void): Promise<void> {
+export async function moveToPostgres(
+  moves: readonly Move[],
+  say: (line: string) => void,
+  fs = nodeFileSystem,
+): Promise<void> {
   if (moves.length === 0) throw moveFailed("The configuration has no PostgreSQL database. Set one, and try again.");
   const pending = moves.filter(({ path }) => {
     const where = whereMoved(path);
@@ -60,8 +62,7 @@ export async function moveToPostgres(moves: readonly Move[], say: (line: string)
     for (const [move, data] of locked) say(`${move.path}: copied and verified ${await copy(move, data)}.`);
     for (const { path, postgres } of pending) {
       const where = `to ${withoutPassword(postgres)} at ${new Date().toISOString()}\n`;
-      await writeFile(movedMarker(path), where, { flush: true });
-      await syncFolder(dirname(path));
+      await replaceFile(fs, movedMarker(path), where);
     }
   } finally {
     for (const data of locked.values()) data.release();

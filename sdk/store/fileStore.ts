@@ -1,11 +1,11 @@
 import { writeSync } from "node:fs";
-import { mkdir, open, readFile, rename, truncate, type FileHandle } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { SdkError } from "../errors";
+import { createFolder, nodeFileSystem, replaceFile, syncFolder, type FileSystem, type OpenFile } from "./fileSystem";
 import { FolderLock } from "./folderLock";
 import type { StateStore } from "./stateStore";
-import { syncFolder } from "./syncFolder";
 
 const JOURNAL = "channels.journal";
 const LOCK = "lock";
@@ -40,10 +40,11 @@ export class FileStore implements StateStore {
   private failure: unknown;
 
   private constructor(
+    private readonly fs: FileSystem,
     private readonly folder: string,
     private readonly durability: Durability,
     private readonly lock: FolderLock,
-    private journal: FileHandle,
+    private journal: OpenFile,
     private readonly compactAboveBytes: number,
   ) {}
 
@@ -58,21 +59,26 @@ export class FileStore implements StateStore {
    */
   static async open(
     folder: string,
-    options: { readonly durability?: Durability; readonly compactAboveBytes?: number } = {},
+    options: {
+      readonly durability?: Durability;
+      readonly compactAboveBytes?: number;
+      /** @internal */
+      readonly fs?: FileSystem;
+    } = {},
   ): Promise<FileStore> {
-    await mkdir(folder, { recursive: true });
+    const { durability = "power", compactAboveBytes = COMPACT_ABOVE_BYTES, fs = nodeFileSystem } = options;
+    await createFolder(fs, folder);
     const lock = await FolderLock.take(join(folder, LOCK));
     if (lock === undefined) throw new SdkError("STORE_LOCKED", { context: { folder } });
     try {
       const { records, bytes, batches } = await readJournal(join(folder, JOURNAL));
-      const journal = await open(join(folder, JOURNAL), "a");
+      const journal = await fs.open(join(folder, JOURNAL), "a");
       // Remove any partial write left by a crash, because lines appended after it would be unreadable. This uses the
       // path, because Windows cannot truncate a file through a handle that was opened for appending.
-      await truncate(join(folder, JOURNAL), bytes);
+      await fs.truncate(join(folder, JOURNAL), bytes);
       await journal.datasync();
-      await syncFolder(folder);
-      const { durability = "power", compactAboveBytes = COMPACT_ABOVE_BYTES } = options;
-      const store = new FileStore(folder, durability, lock, journal, compactAboveBytes);
+      await syncFolder(fs, folder);
+      const store = new FileStore(fs, folder, durability, lock, journal, compactAboveBytes);
       store.bytes = bytes;
       store.batches = batches;
       for (const [channelId, record] of records) store.remember(channelId, record);
@@ -148,18 +154,13 @@ export class FileStore implements StateStore {
 
   private async compact(): Promise<void> {
     const path = join(this.folder, JOURNAL);
-    const fresh = await open(`${path}.new`, "w");
     // Give each line its own batch number, so that corruption here is not mistaken for a partly written last batch.
     const lines = [...this.records].map(([channelId, record]) => lineOf(++this.batches, channelId, record));
     const data = Buffer.from(lines.join(""));
-    await fresh.writeFile(data);
-    await fresh.datasync();
-    await fresh.close();
     // Windows does not replace a file that is open.
     await this.journal.close();
-    await rename(`${path}.new`, path);
-    await syncFolder(this.folder);
-    this.journal = await open(path, "a");
+    await replaceFile(this.fs, path, data);
+    this.journal = await this.fs.open(path, "a");
     this.bytes = data.length;
   }
 }

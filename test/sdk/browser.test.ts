@@ -9,8 +9,8 @@ const SDK = join(__dirname, "../../sdk");
 const NODE_ONLY: ReadonlySet<string> = new Set([
   "keys/nativeSignatures.ts",
   "store/fileStore.ts",
+  "store/fileSystem.ts",
   "store/folderLock.ts",
-  "store/syncFolder.ts",
   "transport/webSocketServer.ts",
 ]);
 /** Import path of those modules in the package. */

@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { sql } from "kysely";
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { RelayerError } from "../../../runtime/errors";
 import { inspectStore } from "../../../relayer/store/inspectStore";
@@ -10,6 +11,7 @@ import { openSqlite } from "../../../runtime/sql/sqlite";
 import type { Schema } from "../../../relayer/store/schema";
 import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
+import { expectToSurvivePowerLoss } from "../../support/powerLoss";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LANE } from "../../support/store/storeSamples";
 import { failure } from "../../support/expectError";
@@ -27,6 +29,28 @@ describe("the files of a SQLite store", () => {
       .to.throw(RelayerError)
       .with.property("code", "FILE_UNUSABLE");
   });
+
+  it("are flushed to disk by every commit [STORE-2] [STORE-5]", async () => {
+    const store = await Store.open({ sqlite: join(temporaryFolder("store-pragmas-"), "relayer.sqlite") });
+    const settings = sql`select * from pragma_journal_mode, pragma_synchronous, pragma_foreign_keys`;
+    const { rows } = await settings.execute(store.engine.db);
+    await store.close();
+    // SQLite reports `synchronous = FULL` as 2.
+    expect(rows).to.deep.equal([{ journal_mode: "wal", synchronous: 2n, foreign_keys: 1n }]);
+  });
+
+  it("keep their new folder if the power fails after the store is opened [STORE-2] [STORE-5]", () =>
+    expectToSurvivePowerLoss({
+      initial: false,
+      // SQLite flushes its own files, which the simulation cannot see.
+      ignored: /^relayer\.sqlite/,
+      async run(disk) {
+        const sqlite = join(disk.root, "data/store/relayer.sqlite");
+        const store = await disk.change(true, () => Store.open({ sqlite }, undefined, { fs: disk }));
+        await store.close();
+      },
+      recover: async (root) => existsSync(join(root, "data/store")),
+    }));
 
   describe("looked at by a command", () => {
     it("are not made", async () => {

@@ -3,6 +3,11 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { FileStore } from "../../../sdk/store/fileStore";
 import { codeOf } from "../../support/failures";
+import {
+  expectToSurvivePowerLoss,
+  expectToSurvivePowerLossAfterCrash,
+  type PowerLossScenario,
+} from "../../support/powerLoss";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("FileStore", () => {
@@ -119,4 +124,39 @@ describe("FileStore", () => {
       expect(failed).to.equal(true);
     }
   });
+});
+
+describe("FileStore after a power loss", () => {
+  const FOLDER = "data/channels";
+  const recordsOf = (store: FileStore) => Promise.all([store.load("0xa"), store.load("0xb")]);
+
+  const scenario: PowerLossScenario<readonly (string | undefined)[]> = {
+    initial: [undefined, undefined],
+    ignored: /^lock/,
+    async run(disk) {
+      // The third record takes the journal above this size, so the fourth is appended to a compacted journal.
+      const store = await FileStore.open(join(disk.root, FOLDER), { compactAboveBytes: 50, fs: disk });
+      try {
+        await disk.change(["one", undefined], () => store.save("0xa", "one"));
+        await disk.change(["one", "two"], () => store.save("0xb", "two"));
+        await disk.change(["three", "two"], () => store.save("0xa", "three"));
+        await disk.change(["three", "four"], () => store.save("0xb", "four"));
+      } finally {
+        await store.close();
+      }
+    },
+    async recover(root) {
+      const store = await FileStore.open(join(root, FOLDER));
+      return recordsOf(store).finally(() => store.close());
+    },
+  };
+
+  it("has every saved record, whenever the power fails [CLIENT-1]", () => expectToSurvivePowerLoss(scenario));
+
+  it("has every record that was loaded after a crash of the process [CLIENT-1]", () =>
+    expectToSurvivePowerLossAfterCrash(scenario, async (disk) => {
+      const store = await FileStore.open(join(disk.root, FOLDER), { fs: disk });
+      disk.acknowledge(await recordsOf(store));
+      await store.close();
+    }));
 });

@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
-import { rename, rm, writeFile } from "node:fs/promises";
 import * as z from "zod";
 import { dirname, join } from "node:path";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
@@ -13,6 +12,7 @@ import { TimeSlices } from "../../../../runtime/async/timeSlices";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
 import { requireKnownFormat } from "../../../../runtime/version";
+import { nodeFileSystem, replaceFile } from "../../../../sdk/store/fileSystem";
 import { batchCodec, uint32 } from "../../replica/batchJson";
 import type { KnownBatch } from "../../replica/knownBatch";
 import { MAX_ENTRY_BYTES } from "../nodeMessages";
@@ -123,22 +123,18 @@ async function countLeaves(ledger: Ledger, nextLeaf: number): Promise<number> {
   return leaves;
 }
 
-/** Writes a snapshot to a file atomically. */
+/** Writes a snapshot to a file, atomically and durably. */
 export async function writeSnapshot(
   path: string,
   header: Omit<SnapshotHeader, "leaves" | "entries">,
   ledger: Ledger,
   entries: readonly Uint8Array[],
+  fs = nodeFileSystem,
 ): Promise<void> {
   // Always use the same temporary name, so that the next snapshot overwrites any file left by a crash.
-  const partial = join(dirname(path), "snapshot.partial");
+  const temporary = join(dirname(path), "snapshot.partial");
   const leaves = await countLeaves(ledger, header.batch.state.nextLeaf);
-  try {
-    await writeFile(partial, withChecksum(snapshotBytes({ ...header, leaves }, ledger, entries)), { flush: true });
-    await rename(partial, path);
-  } finally {
-    await rm(partial, { force: true });
-  }
+  await replaceFile(fs, path, withChecksum(snapshotBytes({ ...header, leaves }, ledger, entries)), { temporary });
 }
 
 /**

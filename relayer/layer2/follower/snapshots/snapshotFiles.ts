@@ -1,8 +1,9 @@
 import { createReadStream, existsSync } from "node:fs";
-import { mkdir, readdir, rm } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Batch } from "../../../../protocol/layer2/batch";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
+import { createFolder, nodeFileSystem } from "../../../../sdk/store/fileSystem";
 import type { RollupConfig } from "../../../config/config";
 import type { EmitRollup } from "../followerEvents";
 import type { Follower } from "../follower";
@@ -23,6 +24,7 @@ export class SnapshotFiles {
     readonly directory: string,
     /** The minimum interval between snapshots, in seconds, measured by batch timestamps. */
     private readonly everySeconds: bigint,
+    private readonly fs = nodeFileSystem,
   ) {}
 
   /** The batch of the newest snapshot that `keep` has written or found, or undefined if there is none yet. */
@@ -62,11 +64,11 @@ export class SnapshotFiles {
     const path = join(this.directory, `${final.batch.number}-${final.hash}.snapshot`);
     const known = await this.paths();
     if (!known.includes(path)) {
-      await mkdir(this.directory, { recursive: true });
-      await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
+      await createFolder(this.fs, this.directory);
+      await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries, this.fs);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
       for (const old of known.slice(RETAINED_SNAPSHOTS - 1))
-        if (!(await isNewerSnapshot(old))) await rm(old, { force: true });
+        if (!(await isNewerSnapshot(old))) await this.fs.rm(old, { force: true });
     }
     this.written = final.batch;
   }

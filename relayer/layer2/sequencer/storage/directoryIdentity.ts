@@ -1,8 +1,8 @@
-import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { RESTORE_MARKER } from "../../../../runtime/backup/restoreMarker";
 import { unlessMissing } from "../../../../runtime/files/unlessMissing";
-import { syncFolder } from "../../../../sdk/store/syncFolder";
+import { nodeFileSystem, syncFolder } from "../../../../sdk/store/fileSystem";
 
 /*
  * A copy of a log can match layer 1 exactly while the original has acknowledged transactions that are not posted yet.
@@ -34,17 +34,17 @@ export async function isImportedDirectory(directory: string): Promise<boolean> {
 }
 
 /** Marks a directory as imported. It is still the original, so an interrupted import needs no confirmation to repeat. */
-export async function markAsImported(directory: string): Promise<void> {
-  await writeFile(join(directory, IMPORTED), "", { flush: true });
-  await syncFolder(directory);
+export async function markAsImported(directory: string, fs = nodeFileSystem): Promise<void> {
+  await fs.writeFile(join(directory, IMPORTED), "", { flush: true });
+  await syncFolder(fs, directory);
 }
 
 /** Makes a directory the original. */
-export async function adoptDirectory(directory: string): Promise<void> {
+export async function adoptDirectory(directory: string, fs = nodeFileSystem): Promise<void> {
   const temporary = join(directory, `${IDENTITY}.new`);
-  await writeFile(temporary, "");
-  await writeFile(temporary, (await identityOf(temporary)).join(" "), { flush: true });
-  await rename(temporary, join(directory, IDENTITY));
-  for (const marker of [RESTORE_MARKER, IMPORTED]) await rm(join(directory, marker), { force: true });
-  await syncFolder(directory);
+  await fs.writeFile(temporary, "");
+  await fs.writeFile(temporary, (await identityOf(temporary)).join(" "), { flush: true });
+  await fs.rename(temporary, join(directory, IDENTITY));
+  for (const marker of [RESTORE_MARKER, IMPORTED]) await fs.rm(join(directory, marker), { force: true });
+  await syncFolder(fs, directory);
 }

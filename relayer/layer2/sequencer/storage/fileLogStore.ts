@@ -1,6 +1,6 @@
-import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { FileLock } from "../../../../runtime/files/fileLock";
+import { createFolder, nodeFileSystem } from "../../../../sdk/store/fileSystem";
 import { adoptDirectory, isCopiedDirectory, isImportedDirectory } from "./directoryIdentity";
 import { lockDirectory } from "./directoryLock";
 import { loanFiles } from "./loanFiles";
@@ -16,11 +16,12 @@ export class FileLogStore implements LogStore {
   constructor(
     private readonly directory: string,
     private readonly scope: string,
+    private readonly fs = nodeFileSystem,
   ) {}
 
   async begin(): Promise<LogSession> {
-    const { directory, scope } = this;
-    await mkdir(directory, { recursive: true });
+    const { directory, scope, fs } = this;
+    await createFolder(fs, directory);
     this.lock ??= lockDirectory(directory);
     // The manifest's version also covers the directory's other files, so it is checked before they are read.
     await readManifest(directory);
@@ -29,12 +30,12 @@ export class FileLogStore implements LogStore {
       isCurrent: true,
       ended: new AbortController().signal,
       isCopy: (await isCopiedDirectory(directory)) || (await isImportedDirectory(directory)),
-      loans: loanFiles(join(directory, LOANS)),
-      open: () => WriteAheadLog.open(directory, scope),
-      create: (batch, state) => WriteAheadLog.create(directory, scope, batch, state),
+      loans: loanFiles(join(directory, LOANS), fs),
+      open: () => WriteAheadLog.open(directory, scope, fs),
+      create: (batch, state) => WriteAheadLog.create(directory, scope, batch, state, fs),
       acquire: async () => true,
       hasStandby: async () => false,
-      adopt: () => adoptDirectory(directory),
+      adopt: () => adoptDirectory(directory, fs),
       close: async () => undefined,
     };
   }

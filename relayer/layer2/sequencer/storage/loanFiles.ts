@@ -1,21 +1,21 @@
-import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { createFolder, nodeFileSystem, replaceFile, syncFolder } from "../../../../sdk/store/fileSystem";
 import type { Lent, LoanStore } from "./loanStore";
 
 /** Stores each quota delegation in its own file in `directory`. */
-export const loanFiles = (directory: string): LoanStore => ({
+export const loanFiles = (directory: string, fs = nodeFileSystem): LoanStore => ({
   async all() {
-    await mkdir(directory, { recursive: true });
+    await createFolder(fs, directory);
     const loans: Lent[] = [];
     for (const name of (await readdir(directory)).filter((each) => each.endsWith(".json"))) {
       loans.push(JSON.parse(await readFile(join(directory, name), "utf8")) as Lent);
     }
     return loans;
   },
-  async put(loan) {
-    const path = join(directory, loan.name);
-    await writeFile(`${path}.new`, JSON.stringify(loan), { flush: true });
-    await rename(`${path}.new`, path);
+  put: (loan) => replaceFile(fs, join(directory, loan.name), JSON.stringify(loan)),
+  async remove({ name }) {
+    await fs.rm(join(directory, name), { force: true });
+    await syncFolder(fs, directory);
   },
-  remove: ({ name }) => rm(join(directory, name), { force: true }),
 });

@@ -1,4 +1,4 @@
-import { open, readFile, rename, writeFile } from "node:fs/promises";
+import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
 import { requireNotMoved } from "../../../../runtime/files/movedData";
@@ -6,7 +6,7 @@ import { unlessMissing } from "../../../../runtime/files/unlessMissing";
 import { RelayerError } from "../../../../runtime/errors";
 import { toJson } from "../../../../runtime/json";
 import { requireKnownJson } from "../../../../runtime/version";
-import { syncFolder } from "../../../../sdk/store/syncFolder";
+import { replaceFile, syncFolder, type FileSystem } from "../../../../sdk/store/fileSystem";
 import { HEAD_BYTES, requireKnownLogFile } from "./logFrame";
 import type { Checkpoint } from "./logPort";
 import { requireKnownStateFile } from "./stateFile";
@@ -79,11 +79,10 @@ async function readHead(path: string): Promise<Buffer> {
   }
 }
 
-export async function writeManifest(directory: string, manifest: Manifest): Promise<void> {
+/** Durably replaces the manifest. The content of the files that it lists must already be on disk. */
+export async function writeManifest(fs: FileSystem, directory: string, manifest: Manifest): Promise<void> {
   const text = JSON.stringify(toJson({ ...manifest, version: VERSION }));
-  const temporary = join(directory, `${MANIFEST}.new`);
-  await writeFile(temporary, text, { flush: true });
-  await rename(temporary, join(directory, MANIFEST));
-  // A rename is durable only after its directory is synced.
-  await syncFolder(directory);
+  // Without this, the new manifest could reach the disk before the names of the files that it lists.
+  await syncFolder(fs, directory);
+  await replaceFile(fs, join(directory, MANIFEST), text);
 }

@@ -1,11 +1,12 @@
 import { crc32 } from "node:zlib";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../runtime/errors";
 import { TimeSlices } from "../../../../runtime/async/timeSlices";
 import { requireKnownFormat } from "../../../../runtime/version";
+import { nodeFileSystem, type FileSystem } from "../../../../sdk/store/fileSystem";
 
 /** State after a batch. */
 export interface StoredState {
@@ -27,16 +28,16 @@ const LEAVES_IN_COMMIT = 4_096;
 const FILLER: Leaf = { kind: "Balance", account: 0, asset: 0, amount: 0n };
 
 /**
- * Durably writes a committed state to a new file. The file contains a header with the state root, each leaf prefixed
- * with its length, and a checksum.
+ * Writes a committed state to a new file. The file contains a header with the state root, each leaf prefixed with its
+ * length, and a checksum.
  */
 export function writeState(path: string, state: StoredState): Promise<void> {
-  return writeChunks(path, encodeState(state));
+  return writeChunks(nodeFileSystem, path, encodeState(state));
 }
 
-/** Durably writes the result of `encodeState` to a new file. */
-export function writeChunks(path: string, chunks: Iterable<Uint8Array>): Promise<void> {
-  return writeFile(path, chunks, { flag: "wx", flush: true });
+/** Writes the result of `encodeState` to a new file, and flushes its content to disk. */
+export function writeChunks(fs: FileSystem, path: string, chunks: Iterable<Uint8Array>): Promise<void> {
+  return fs.writeFile(path, chunks, { flag: "wx", flush: true });
 }
 
 /** Encodes a committed state in chunks of at most 1 MB. The state must not change until the last one has been read. */

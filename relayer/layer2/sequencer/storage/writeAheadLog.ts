@@ -1,7 +1,8 @@
 import { randomInt } from "node:crypto";
-import { open, readFile, readdir, unlink, type FileHandle } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { RelayerError } from "../../../../runtime/errors";
+import { nodeFileSystem, syncFolder, type FileSystem, type OpenFile } from "../../../../sdk/store/fileSystem";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
 import { filesOf, readManifest, writeManifest, type Manifest } from "./logManifest";
 import type { Checkpoint, LogSection, SequencerLog } from "./logPort";
@@ -9,7 +10,7 @@ import { writeChunks } from "./stateFile";
 
 interface Tail {
   readonly name: string;
-  readonly handle: FileHandle;
+  readonly handle: OpenFile;
   readonly salt: number;
   size: number;
 }
@@ -29,6 +30,7 @@ export class WriteAheadLog implements SequencerLog {
   private stem = Date.now();
 
   private constructor(
+    private readonly fs: FileSystem,
     private readonly directory: string,
     private manifest: Manifest,
     private tail: Tail,
@@ -39,7 +41,7 @@ export class WriteAheadLog implements SequencerLog {
    * directory has no log yet.
    * @throws DATA_TOO_NEW, before any change, if a newer program wrote the log.
    */
-  static async open(directory: string, scope: string): Promise<WriteAheadLog | undefined> {
+  static async open(directory: string, scope: string, fs = nodeFileSystem): Promise<WriteAheadLog | undefined> {
     const manifest = (await readManifest(directory))?.manifest;
     if (manifest === undefined) return undefined;
     if (manifest.scope !== scope) {
@@ -53,10 +55,12 @@ export class WriteAheadLog implements SequencerLog {
         },
       );
     }
-    const tail = await reopen(directory, manifest.files.at(-1) as string);
+    // A process that was killed may have left its last manifest and its last frame in the page cache only.
+    await syncFolder(fs, directory);
+    const tail = await reopen(fs, directory, manifest.files.at(-1) as string);
     // Remove files that were created just before a crash and never made it into the manifest.
-    await removeUnnamed(directory, manifest);
-    return new WriteAheadLog(directory, manifest, tail);
+    await removeUnnamed(fs, directory, manifest);
+    return new WriteAheadLog(fs, directory, manifest, tail);
   }
 
   /**
@@ -69,16 +73,17 @@ export class WriteAheadLog implements SequencerLog {
     scope: string,
     batch: bigint,
     state: Iterable<Uint8Array>,
+    fs = nodeFileSystem,
   ): Promise<(records: readonly Uint8Array[]) => Promise<WriteAheadLog>> {
     const stem = Date.now();
     const file = `state-${batch}-${stem}.bin`;
-    await writeChunks(join(directory, file), state);
+    await writeChunks(fs, join(directory, file), state);
     return async (records) => {
-      const tail = await create(directory, `log-${stem}-0.wal`, records);
+      const tail = await create(fs, directory, `log-${stem}-0.wal`, records);
       const manifest = { scope, files: [tail.name], checkpoints: [{ batch, file, next: tail.name }] };
-      await writeManifest(directory, manifest);
-      await removeUnnamed(directory, manifest);
-      return new WriteAheadLog(directory, manifest, tail);
+      await writeManifest(fs, directory, manifest);
+      await removeUnnamed(fs, directory, manifest);
+      return new WriteAheadLog(fs, directory, manifest, tail);
     };
   }
 
@@ -130,8 +135,8 @@ export class WriteAheadLog implements SequencerLog {
   async checkpoint(batch: bigint, oldest: bigint, state: Iterable<Uint8Array>): Promise<void> {
     await this.durable();
     const file = `state-${batch}-${this.nextStem()}.bin`;
-    await writeChunks(join(this.directory, file), state);
-    const next = await create(this.directory, this.newName());
+    await writeChunks(this.fs, join(this.directory, file), state);
+    const next = await create(this.fs, this.directory, this.newName());
     const files = [...this.manifest.files, next.name];
     const all = [...this.manifest.checkpoints, { batch, file, next: next.name }];
     const firstRetained = Math.max(
@@ -149,7 +154,7 @@ export class WriteAheadLog implements SequencerLog {
     const from = this.manifest.files.indexOf(file);
     const retained = this.manifest.files.slice(0, from);
     const dropped = new Set(this.manifest.files.slice(from));
-    const next = await create(this.directory, this.newName(), records);
+    const next = await create(this.fs, this.directory, this.newName(), records);
     // Drop checkpoints within the replaced part. A checkpoint directly before it now points to the new file.
     const checkpoints = this.manifest.checkpoints
       .filter((each) => !dropped.has(each.next) || each.next === file)
@@ -195,11 +200,11 @@ export class WriteAheadLog implements SequencerLog {
   }
 
   private async become(manifest: Manifest, tail: Tail): Promise<void> {
-    await writeManifest(this.directory, manifest);
+    await writeManifest(this.fs, this.directory, manifest);
     await this.tail.handle.close();
     this.manifest = manifest;
     this.tail = tail;
-    await removeUnnamed(this.directory, manifest);
+    await removeUnnamed(this.fs, this.directory, manifest);
   }
 
   private newName(): string {
@@ -212,15 +217,20 @@ export class WriteAheadLog implements SequencerLog {
   }
 }
 
-async function writeAll(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+async function writeAll(handle: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
   for (let done = 0; done < bytes.length;) {
     const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
     done += bytesWritten;
   }
 }
 
-async function create(directory: string, name: string, records: readonly Uint8Array[] = []): Promise<Tail> {
-  const handle = await open(join(directory, name), "wx+");
+async function create(
+  fs: FileSystem,
+  directory: string,
+  name: string,
+  records: readonly Uint8Array[] = [],
+): Promise<Tail> {
+  const handle = await fs.open(join(directory, name), "wx+");
   const salt = randomInt(2 ** 32);
   await writeAll(handle, fileHead(salt), 0);
   let size = HEAD_BYTES;
@@ -233,9 +243,9 @@ async function create(directory: string, name: string, records: readonly Uint8Ar
   return { name, handle, salt, size };
 }
 
-async function reopen(directory: string, name: string): Promise<Tail> {
+async function reopen(fs: FileSystem, directory: string, name: string): Promise<Tail> {
   const { salt, end } = await readLogFile(directory, name, true);
-  const handle = await open(join(directory, name), "r+");
+  const handle = await fs.open(join(directory, name), "r+");
   await handle.truncate(end);
   await handle.sync();
   return { name, handle, salt, size: end };
@@ -275,9 +285,9 @@ async function readLogFile(
 }
 
 /** Removes log and state files that are not listed in the manifest. */
-async function removeUnnamed(directory: string, manifest: Manifest): Promise<void> {
+async function removeUnnamed(fs: FileSystem, directory: string, manifest: Manifest): Promise<void> {
   const named = new Set(filesOf(manifest));
   for (const name of await readdir(directory)) {
-    if (/^(log|state)-/.test(name) && !named.has(name)) await unlink(join(directory, name)).catch(() => undefined);
+    if (/^(log|state)-/.test(name) && !named.has(name)) await fs.rm(join(directory, name)).catch(() => undefined);
   }
 }
