@@ -5,6 +5,30 @@ import { require } from "tsx/cjs/api";
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 const { APPLICATION_LISTS, EXCEPTIONS } = require("./tools/lint/applications.ts", import.meta.url);
 
+const RESTRICTED_SYNTAX = [
+  { selector: "ExportDefaultDeclaration", message: "named exports only" },
+  {
+    selector: "ImportDeclaration[source.value='zod'][importKind='value'] > ImportSpecifier[imported.name='z']",
+    message: 'Write `import * as z from "zod"`. The named import puts all of zod, with its locales, into every bundle.',
+  },
+];
+
+/** A loop that runs until a condition holds, or a counted loop that returns early. */
+const OPEN_LOOP =
+  ":matches(WhileStatement, DoWhileStatement, ForStatement:not([test]), ForStatement:has(ReturnStatement))";
+/** A loop that runs until it is told to stop generates load or plays an actor, and does not poll. */
+const STOPPABLE = ":has(MemberExpression[property.name=/^(aborted|isStopped)$/])";
+const PAUSE_NAME = "/^(delay|sleep|pause|setTimeout|setImmediate|waitForTimeout)$/";
+const PAUSE_FORMS = [
+  `[argument.callee.name=${PAUSE_NAME}]`,
+  `[argument.callee.property.name=${PAUSE_NAME}]`,
+  `[argument.callee.name="Promise"]:has(Identifier[name=${PAUSE_NAME}])`,
+];
+const POLLING_LOOP = {
+  selector: `${OPEN_LOOP}:not(${STOPPABLE}) AwaitExpression:matches(${PAUSE_FORMS.join(", ")})`,
+  message: "Wait with `until` from test/support/until.ts, which has a time limit and names the condition.",
+};
+
 export default tseslint.config(
   {
     ignores: [
@@ -23,15 +47,7 @@ export default tseslint.config(
       "project/layers": "error",
       "@typescript-eslint/no-explicit-any": "error",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
-      "no-restricted-syntax": [
-        "error",
-        { selector: "ExportDefaultDeclaration", message: "named exports only" },
-        {
-          selector: "ImportDeclaration[source.value='zod'][importKind='value'] > ImportSpecifier[imported.name='z']",
-          message:
-            'Write `import * as z from "zod"`. The named import puts all of zod, with its locales, into every bundle.',
-        },
-      ],
+      "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX],
     },
   },
   {
@@ -53,6 +69,11 @@ export default tseslint.config(
     },
   },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
+  {
+    files: ["test/**/*.{ts,tsx}"],
+    ignores: ["test/support/until.ts"],
+    rules: { "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX, POLLING_LOOP] },
+  },
   {
     files: ["hardhat.config.ts", "docs/.vitepress/**/*.ts", "*.config.mjs", "**/*.mjs"],
     rules: { "no-restricted-syntax": "off" },

@@ -17,6 +17,7 @@ import {
 import { startLayer2 } from "../support/scenes/layer2";
 import { Operator, epochOf } from "../support/scenes/operators";
 import { runIndexer } from "../support/scenes/runningIndexer";
+import { until } from "../support/until";
 import { FakeChain } from "./cassini/support/fakeChain";
 
 type Name = keyof Deployment["deploymentFile"]["contracts"];
@@ -59,8 +60,10 @@ class PollClock implements Clock {
     const [sleepers, readings] = [this.sleepers.size, this.readings];
     this.time += milliseconds;
     for (const { due, wake } of this.sleepers) if (due <= this.time) wake();
-    do await delay(1);
-    while (sleepers > 0 ? this.sleepers.size < sleepers : this.readings < readings + READINGS);
+    await delay(1);
+    await until("the loops have had their turns", () =>
+      sleepers > 0 ? this.sleepers.size >= sleepers : this.readings >= readings + READINGS,
+    );
   }
 }
 
@@ -157,7 +160,11 @@ describe("An idle process", () => {
     ];
     const indexer = await runIndexer(chains, { pollMs: 1_000 }, clock);
     try {
-      while (!(await indexer.request("/validators")).ok) await clock.advance(1_000);
+      await until("the indexer serves the validators", async () => {
+        const { ok } = await indexer.request("/validators");
+        if (!ok) await clock.advance(1_000);
+        return ok;
+      });
       expect((await count(1_000)) / POLLS).to.be.within(1, 3);
       expect(indexer.warnings).to.deep.equal([]);
     } finally {

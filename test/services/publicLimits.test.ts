@@ -147,8 +147,7 @@ const FLOODS: Record<string, (site: Site) => (headers: object, n: number) => Pro
   },
 };
 
-describe("A site's public limits", function () {
-  this.timeout(120_000);
+describe("A site's public limits", () => {
   const closables: Closable[] = [];
   afterEach(async () => {
     for (const { close } of closables.splice(0)) await close();

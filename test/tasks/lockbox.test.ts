@@ -14,6 +14,7 @@ import { lockboxRolesOf } from "../support/contracts/lockbox";
 import { UNLIMITED, actors } from "../support/contracts/qsc";
 import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts, testArtifacts } from "../support/scenes/deployment";
+import { until } from "../support/until";
 import { afresh, differences, errorMessageOf, recordingSay, run, running, type TasksFixture } from "./support";
 
 const HOME = 31_337n;
@@ -226,7 +227,7 @@ describe("tasks for a lockbox", () => {
     const reclaim = { token: "COS", id };
     expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Not reclaimable");
     const waiting = errorMessageOf(run(file, "qsc:exchange", { ...exchange, wait: "600" }));
-    while ((await deployment.gateway.laneState(CHAIN)).outSeq < 2n) await ethers.provider.getBlockNumber();
+    await until("the second exchange is sent", async () => (await deployment.gateway.laneState(CHAIN)).outSeq >= 2n);
     remote.deliverBatch(2n, 3n);
     await deployment.gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
     expect(await waiting).to.contain("qcp:reclaim --network hardhat --token COS");

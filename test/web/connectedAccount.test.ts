@@ -1,4 +1,3 @@
-import { setImmediate } from "node:timers/promises";
 import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Signature, Wallet, ZeroAddress, ZeroHash, id as hashOf, keccak256, parseEther, toQuantity } from "ethers";
@@ -29,6 +28,7 @@ import { prepareWallet } from "../../web/src/chain/wallet";
 import { codeOf } from "../support/failures";
 import { parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
+import { until } from "../support/until";
 
 const DAY = 86_400;
 const THOUSAND = parseEther("1000");
@@ -303,10 +303,12 @@ describe("A holder, by the pages' code", () => {
         return keccak256(raw);
       };
       const outcome = codeOf(transact(user, await node()));
-      while (!user.journal.entries().some((entry) => "displacedAt" in entry)) {
-        await setImmediate();
-        await user.journal.poll(scene.site, user.journal.entries()[0]?.id ?? "");
-      }
+      await until("the journal marks the transaction as displaced", async () => {
+        const entries = user.journal.entries();
+        if (entries.some((entry) => "displacedAt" in entry)) return true;
+        await user.journal.poll(scene.site, entries[0]?.id ?? "");
+        return false;
+      });
       return { outcome, raw };
     }
 

@@ -172,7 +172,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     await governor.castVote(key.id, 0);
     expect(await due(await validator.getAddress())).to.equal(0);
     expect(await due(STRANGER)).to.equal(0);
-    await scene.indexer.until<DueVotes>(`/voters/${user.address}`, (votes) => votes.due === 1);
+    await scene.indexer.until<DueVotes>("one vote is due", `/voters/${user.address}`, (votes) => votes.due === 1);
     const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
     expect(await weightOf(site, user.address, await read())).to.deep.include({
       pledges: cos(2_000),
@@ -218,7 +218,11 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     ] as const) {
       await time.increase(seconds);
       const now = await time.latest();
-      await scene.indexer.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+      await scene.indexer.until<OpenProposals>(
+        "the indexer reaches the chain's time",
+        "/open-proposals",
+        (open) => open.now >= now,
+      );
       await keeper.round(signal);
       expect((await read()).state).to.equal(state);
     }
@@ -271,7 +275,11 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     await time.increase(DELAY);
     await governor.castVote(key.id, 1);
     const now = await time.latest();
-    const { rows, more } = await indexer.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+    const { rows, more } = await indexer.until<OpenProposals>(
+      "the indexer reaches the chain's time",
+      "/open-proposals",
+      (open) => open.now >= now,
+    );
     expect([rows[0]?.id, more]).to.deep.equal([key.id, 2]);
     const odd = await readProposal(site, { id: `${rows[1]?.id}` });
     const [cancel] = await stepsOf(site, odd, scene.home.parameters.guardian);

@@ -42,7 +42,7 @@ describe("Savings, by the pages' code and the index", () => {
   const run = ({ txId, call, administers }: ScheduledTx) => act(administers ? ada : eve, "run", txId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
   const saver = ({ address }: ConnectedAccount, isWanted: (found: Saver) => unknown) =>
-    scene.indexer.until<Saver>(`/savers/${address}`, isWanted);
+    scene.indexer.until<Saver>("the indexer has the saver's latest state", `/savers/${address}`, isWanted);
   async function signedBy(change: Change, ...owners: ConnectedAccount[]): Promise<string> {
     let query = queryOf(await read(), change);
     for (const owner of owners) query = await signJoint(owner, await joint(query));

@@ -2,12 +2,11 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet, type TransactionReceipt } from "ethers";
 import { LocalProvider } from "../../../devnet/nodes/localProvider";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
-import { until } from "../../support/scenes/operators";
+import { until } from "../../support/until";
 
 /** Longer than the test, so that the timer mines no block. */
 const BLOCK_SECONDS = 3_600;
@@ -113,8 +112,8 @@ describe("provider of the local network", () => {
         await timed.rpc("evm_mine");
         const hash = await timed.rpc("eth_sendTransaction", [{ from, to: from }]);
         await until(
+          "a timed block includes the transaction",
           async () => (await timed.rpc("eth_getTransactionReceipt", [hash])) !== null,
-          () => "no timed block took the transaction",
         );
       }
       expect(await timed.rpc("eth_getTransactionCount", [from, "latest"])).to.equal("0x3");
@@ -129,10 +128,10 @@ describe("provider of the local network", () => {
     const { hash } = await wallet.sendTransaction({ to: wallet.address });
     const seen: TransactionReceipt[] = [];
     await interrupted.once(hash, (receipt: TransactionReceipt) => seen.push(receipt));
-    while (seen.length === 0) {
+    await until("the listener receives the receipt", async () => {
       await interrupted.send("evm_mine", []);
-      await delay(50);
-    }
+      return seen.length > 0;
+    });
     expect(seen.map((receipt) => receipt.hash)).to.deep.equal([hash]);
     expect(interrupted.failures).to.equal(1);
     interrupted.destroy();

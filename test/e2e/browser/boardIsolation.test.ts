@@ -6,10 +6,10 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
 import { launch, type Browser, type Page } from "puppeteer-core";
-import { until as untilTrue } from "../../../devnet/site/passTime";
 import { blocksOf } from "../../../protocol/files/blocks";
 import { ensureBuilt } from "../../../tools/build/targets.cjs";
 import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
+import { until } from "../../support/until";
 import { findChromium } from "./chromium";
 import { engineBoard } from "./engineBoard";
 import { startFirefox } from "./firefox";
@@ -45,11 +45,11 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
     // Only Chromium can block WebRTC. See docs/security/known-issues.md.
     const stun = createSocket("udp4").on("message", () => name === "Chromium" && leaks.push("WebRTC"));
 
-    const until = (condition: string) => page.waitForFunction(condition, { polling: 50 });
+    const untilInPage = (condition: string) => page.waitForFunction(condition, { polling: 50 });
     const reports = async (type: string): Promise<readonly unknown[]> =>
       ((await page.evaluate("reports")) as Report[]).filter((each) => each.type === type).map(({ value }) => value);
     const report = async (type: string, count = 1): Promise<unknown> => {
-      await until(`reports.filter(({ type }) => type === "${type}").length >= ${count}`);
+      await untilInPage(`reports.filter(({ type }) => type === "${type}").length >= ${count}`);
       return (await reports(type))[count - 1];
     };
     /** Calls a function of the board in the visible frame, or in the hidden frame of the practice bot. */
@@ -59,10 +59,10 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       );
     const press = async (text: string): Promise<void> => {
       const button = `[...document.querySelectorAll("button:enabled")].find((each) => each.textContent === "${text}")`;
-      await until(button);
+      await untilInPage(button);
       await page.evaluate(`${button}.click()`);
     };
-    const withoutFrames = () => until('document.querySelector("iframe") === null');
+    const withoutFrames = () => untilInPage('document.querySelector("iframe") === null');
     const openPage = async (): Promise<void> => {
       page = await browser.newPage();
       page.setDefaultTimeout(SLOW.timeout);
@@ -99,7 +99,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(await report("attack")).to.deep.equal([]);
       await call("leave", [`http://${foreign}/boards/${site.cid}`], ".bot");
       await call("leave", [`${site.filesOrigin}/boards/${site.cid}?again`]);
-      await until('document.querySelector(".board iframe") === null');
+      await untilInPage('document.querySelector(".board iframe") === null');
       expect(leaks).to.deep.equal([]);
     });
 
@@ -113,19 +113,19 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
         let respond = (_status: number): void => undefined;
         large.withheld.set(blocksOf(board)[1]?.cid ?? "", new Promise((resolve) => (respond = resolve)));
         await page.goto(`${large.origin}/play/7?bot`);
-        await until('document.querySelector(".board progress")?.value === 66');
+        await untilInPage('document.querySelector(".board progress")?.value === 66');
         respond(404);
         large.withheld.clear();
         await press("Resume download");
         expect(await report("table")).to.deep.include({ names: ["You", "Bot"], canPlay: true });
         await report("bot");
-        await until('document.querySelector(".board-loading") === null');
+        await untilInPage('document.querySelector(".board-loading") === null');
         await call("useAssets");
         expect(await report("useAssets")).to.deep.equal({ result: 42, seconds: 1, font: "loaded", bytes: 2_000_000 });
         await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
         expect(await report("attack")).to.deep.equal([]);
         await call("leave", [`${large.filesOrigin}/boards/${large.cid}?loader&again`]);
-        await until('document.querySelector(".board iframe") === null');
+        await untilInPage('document.querySelector(".board iframe") === null');
         expect(leaks).to.deep.equal([]);
       } finally {
         await Promise.all([page.close(), large.stop()]);
@@ -135,7 +135,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
 
     it("stays below the site's bar in full screen, which ends with the table [WEBAPP-11]", async () => {
       await page.click('[aria-label="Full screen"]');
-      await until(`document.querySelector('[aria-label="Full screen"][aria-pressed=true]')`);
+      await untilInPage(`document.querySelector('[aria-label="Full screen"][aria-pressed=true]')`);
       const isBarVisible = `{
         const [bar, frame] = [".table-bar", ".board iframe"].map((each) => document.querySelector(each));
         const { top, bottom } = bar.getBoundingClientRect();
@@ -145,7 +145,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
       expect(await report("attack")).to.deep.equal([]);
       await page.evaluate('document.querySelector(".table-bar a").click()');
-      await until("document.fullscreenElement === null");
+      await untilInPage("document.fullscreenElement === null");
     });
 
     it("gets status 403 when it is opened as a page [WEB-11]", async () => {
@@ -159,7 +159,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       for (const [at, origin] of [site.filesOrigin, site.origin].entries()) {
         // Firefox does not always report a navigation to a sandboxed page, so this waits for the server's response.
         (await browser.newPage()).goto(`${origin}/boards/${site.cid}`).catch(() => undefined);
-        await untilTrue("the response", async () => statuses.length > at);
+        await until("the response arrives", async () => statuses.length > at, SLOW);
       }
       expect(statuses).to.deep.equal([403, 403]);
     });
@@ -169,7 +169,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       const position = await report("table", 2);
       expect(position).to.include({ note: "0x5ec7" });
       await press("Sign in");
-      await until('document.querySelector("dialog button")');
+      await untilInPage('document.querySelector("dialog button")');
       await press("Use my recovery phrase");
       await withoutFrames();
       await page.click("dialog textarea");
@@ -202,7 +202,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await call("grab");
       await report("grab");
       await press("Sign in");
-      await until('document.querySelector("dialog button")');
+      await untilInPage('document.querySelector("dialog button")');
       await withoutFrames();
       // The page takes the focus back in an effect, which runs after the next paint.
       await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))");
@@ -214,7 +214,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
     it("does not freeze the page while it spins [WEBAPP-11]", async () => {
       await call("spin");
       await press("Sign in");
-      await until('document.querySelector("dialog button")');
+      await untilInPage('document.querySelector("dialog button")');
       expect(await reports("spin")).to.deep.equal([]);
     });
   });

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
+import { until } from "../../support/until";
 import { SHIFT, expectAccessible, picture, scriptsOf } from "./audit";
-import { accountOf, useWallet } from "./holder";
+import { SLOW, accountOf, useWallet } from "./holder";
 import { ANIMATED, DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { invite } from "./table";
@@ -48,7 +48,7 @@ describe("The budgets of a phone that is signed in", () => {
       await page.goto("/", { waitUntil: "networkidle" });
       // The network is also idle while a busy page has yet to request its remaining scripts.
       await page.locator(".hero").waitFor();
-      await until("the inbox", () => page.evaluate<boolean>(HAS_INBOX));
+      await until("the page has an inbox", () => page.evaluate<boolean>(HAS_INBOX), SLOW);
       const [first, faults] = [await scriptsOf(page), [] as string[]];
       const firstKB = [...first.values()].reduce((sum, size) => sum + size, 0);
       if (language === "en") console.log(`      /: ${firstKB.toFixed(1)} kB`);

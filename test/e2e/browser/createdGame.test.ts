@@ -5,12 +5,12 @@ import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser } from "playwright-core";
 import { WebSocket } from "ws";
-import { until } from "../../../devnet/site/passTime";
 import type { GameStats, Player } from "../../../protocol/api/indexerApi";
 import type { HostMessage, TableMessage } from "../../../protocol/game/tableProtocol";
 import { serverAt } from "../../../sdk/command/studio";
 import { ask as askSite } from "../../../sdk/site/server";
 import { createGame, openStudio, startCommand, type Running } from "../../support/processes/studio";
+import { LONG_WAIT, until } from "../../support/until";
 import { picture } from "./audit";
 import { SLOW, accountOf, act, button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
@@ -124,7 +124,11 @@ describe("A game that is made with the packed SDK", () => {
     await playOut([first, second], /^Take/);
     await see(second, "You wagered 0.1 BNB and received 0.19 BNB.");
     const read = <Value>(path: string) => askSite<Value>(serverAt(site), `/api${path}`);
-    await until("both results", async () => (await read<GameStats>(`/games/${secondId}/stats`)).tables === 2);
+    await until(
+      "the indexer has both results",
+      async () => (await read<GameStats>(`/games/${secondId}/stats`)).tables === 2,
+      SLOW,
+    );
     const { ratings } = await read<Player>(`/players/${address}`);
     expect(ratings.map(({ gameId, games }) => [gameId, games])).to.deep.equal([[Number(id), 2]]);
   });
@@ -161,13 +165,11 @@ describe("A game that is made with the packed SDK", () => {
       const [socket, messages] = [new WebSocket(url), [] as HostMessage[]];
       socket.on("message", (text) => messages.push(JSON.parse(String(text)) as HostMessage));
       await once(socket, "open");
-      const next = async (isWanted: (message: HostMessage) => boolean): Promise<HostMessage> => {
-        while (!messages.some(isWanted)) await once(socket, "message");
-        return messages.find(isWanted) as HostMessage;
-      };
+      const next = (what: string, isWanted: (message: HostMessage) => boolean): Promise<HostMessage> =>
+        until(`the host sends ${what}`, () => messages.find(isWanted), LONG_WAIT);
       const ask = (request: object, number = Math.random()): Promise<HostMessage> => {
         socket.send(JSON.stringify({ ...request, id: number }));
-        return next((each) => "id" in each && each.id === number);
+        return next("its response", (each) => "id" in each && each.id === number);
       };
       return { socket, next, ask };
     };
@@ -177,14 +179,15 @@ describe("A game that is made with the packed SDK", () => {
     await chooseTable(bob, id, true);
     await pressAsPlayer(bob, "Play now", false);
     await seated;
-    const { seat } = (await engine.next(({ type }) => type === "table")) as TableMessage;
+    const { seat } = (await engine.next("the table", ({ type }) => type === "table")) as TableMessage;
     await boardOf(bob).getByText("● 21").waitFor();
     if (seat === 1) await boardOf(bob).getByRole("button", { name: "Take 1" }).click();
-    await engine.next((each) => each.type === "table" && each.state.startsWith(`0x0${seat}`));
+    await engine.next("the engine's turn", (each) => each.type === "table" && each.state.startsWith(`0x0${seat}`));
     await engine.ask({ type: "play", move: "0x03", note: "0x5ec7" });
     engine.socket.terminate();
     const again = await connect();
-    expect(await again.next((each) => each.type === "table" && each.canPlay)).to.include({ note: "0x5ec7" });
+    const resumed = await again.next("the resumed table", (each) => each.type === "table" && each.canPlay);
+    expect(resumed).to.include({ note: "0x5ec7" });
     await again.ask({ type: "resign" });
     await see(bob, "You won!");
     again.socket.close();
@@ -197,7 +200,7 @@ describe("A game that is made with the packed SDK", () => {
       expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
       return provider.getBalance(TREASURY);
     };
-    await until("the payout", async () => (await withdraw()) >= earned);
+    await until("the earnings are paid out", async () => (await withdraw()) >= earned, LONG_WAIT);
     expect(await withdraw()).to.equal(earned);
   });
 });

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
@@ -18,6 +17,7 @@ import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { ROLE_DESCRIPTIONS } from "../../../web/src/features/explorer/roleDescriptions";
+import { LONG_WAIT, until } from "../../support/until";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { ANIMATED, newPerson, startBrowser, type Person } from "./person";
@@ -54,12 +54,11 @@ describe("The explorer", () => {
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
   async function newest(name: string, fits = (_args: IndexedEvent["args"]) => true): Promise<IndexedEvent> {
-    for (;;) {
+    const find = async (): Promise<IndexedEvent | undefined> => {
       const { rows } = (await (await fetch(`${site.webApp.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
-      const found = rows.find(({ args }) => fits(args));
-      if (found !== undefined) return found;
-      await delay(250);
-    }
+      return rows.find(({ args }) => fits(args));
+    };
+    return until(`the indexer has the ${name} event`, find, LONG_WAIT);
   }
 
   /** Defines an item, and makes a move on layer 1. */
@@ -442,7 +441,8 @@ describe("The explorer", () => {
       await fundRelayers("0");
     } finally {
       const from = Number((await newest("OperationScheduled")).args.schedule);
-      while ((await remote.provider.getBlock("latest"))!.timestamp < from) await delay(250);
+      const isDue = async (): Promise<boolean> => (await remote.provider.getBlock("latest"))!.timestamp >= from;
+      await until("the scheduled operation is due", isDue, LONG_WAIT);
       await mined(manager().execute(gateway, unpause()));
     }
     try {

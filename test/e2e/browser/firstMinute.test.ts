@@ -2,8 +2,9 @@ import { expect } from "chai";
 import type { Browser, Locator, Page } from "playwright-core";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import type { Playground } from "../../../devnet/site/playground";
+import { until } from "../../support/until";
 import { audit } from "./audit";
-import { button, confirm, link, region, see, useWallet } from "./holder";
+import { SLOW, button, confirm, link, region, see, useWallet } from "./holder";
 import { ANIMATED, DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, chooseTable, meet } from "./table";
@@ -30,7 +31,7 @@ async function beatTheBot(page: Page): Promise<void> {
           .getByRole("button", { name: /: empty$/ })
           .count()) ===
         9 - marks;
-      while (!(await result.isVisible()) && !(await isReady())) await page.waitForTimeout(100);
+      await until("the bot has moved or the game is over", async () => (await result.isVisible()) || isReady(), SLOW);
       // The status disappears soon after the game ends, so it must be read without waiting for it.
       const [text = "Game over"] = await status.allTextContents();
       if (text === "Game over") break;

@@ -7,13 +7,13 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Frame, Page } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import type { TableMessage } from "../../../protocol/game/tableProtocol";
 import { publish } from "../../../sdk/command/publish";
 import { withStudio } from "../../../sdk/command/studio";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { button, see } from "./holder";
+import { until } from "../../support/until";
+import { SLOW, button, see } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 import { meet, turn } from "./table";
@@ -33,7 +33,11 @@ describe("A hostile board at a table with stakes", () => {
   async function frameOf(page: Page): Promise<Frame> {
     const frame = (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
     // An evaluation fails if the board replaces the initial empty document at that moment.
-    await until("the board", () => frame.evaluate<boolean>("window.table !== undefined").catch(() => false));
+    await until(
+      "the board receives the table",
+      () => frame.evaluate<boolean>("window.table !== undefined").catch(() => false),
+      SLOW,
+    );
     return frame;
   }
 
@@ -112,7 +116,11 @@ describe("A hostile board at a table with stakes", () => {
 
   it("receives the players' names and the clock", async () => {
     const frame = await frameOf(second);
-    await until("the second seat's clock", () => frame.evaluate<boolean>("window.table?.clock?.seats[0] === 1"));
+    await until(
+      "the second seat's clock runs",
+      () => frame.evaluate<boolean>("window.table?.clock?.seats[0] === 1"),
+      SLOW,
+    );
     const { names, clock } = await frame.evaluate<Required<TableMessage>>("table");
     expect(names).to.deep.equal(await second.locator(".seats bdi").allInnerTexts());
     expect(clock.seats).to.deep.equal([1]);

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import type { Upload } from "../../../runtime/http/httpRequest";
 import { runUntilStopped } from "../../../runtime/lifecycle";
@@ -12,10 +11,12 @@ import { startPush } from "../../../services/push/startPush";
 import { loadSiteConfig } from "../../../services/supervisor/siteConfig";
 import { PushDevice } from "../../support/pushDevice";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 import { audit, picture } from "./audit";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats, chooseTable, follow, mark } from "./table";
+import { SLOW } from "./holder";
 
 const CONTROLLED = "navigator.serviceWorker.ready.then(({ active }) => active.scriptURL)";
 
@@ -108,11 +109,11 @@ describe("The installed app", () => {
     await page.evaluate('localStorage.language = "zh-Hans"');
     const [next] = await Promise.all([context.waitForEvent("serviceworker"), page.reload()]);
     const state = (): Promise<string> => next.evaluate("serviceWorker.state");
-    await until("the new worker's installation", async () => /^(installed|activat)/.test(await state()));
+    await until("the new service worker is installed", async () => /^(installed|activat)/.test(await state()), SLOW);
     await page.reload();
     expect(await page.evaluate(CONTROLLED)).to.match(/\?en$/);
     await page.close();
-    await until("the new worker's activation", async () => (await state()) === "activated");
+    await until("the new service worker is activated", async () => (await state()) === "activated", SLOW);
     await person.leave();
   });
 

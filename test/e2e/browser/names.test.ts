@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
-import { waitFor } from "../../../sdk/command/studio";
+import { LONG_WAIT, until } from "../../support/until";
 import { audit, picture } from "./audit";
 import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
@@ -34,8 +34,10 @@ describe("Names", () => {
     await button(page, "Create account").click();
     await link(region(page, "Your names"), "ada@guest").click(SLOW);
     const shown = `/api/names?accounts=${await accountOf(page)}`;
-    await waitFor("the name in the index", async () =>
-      (await (await page.request.get(shown)).text()).includes("ada.guest.cos"),
+    await until(
+      "the indexer has the name",
+      async () => (await (await page.request.get(shown)).text()).includes("ada.guest.cos"),
+      LONG_WAIT,
     );
     await page.reload();
     await page.getByRole("heading", { name: "ada@guest" }).waitFor(SLOW);

@@ -3,11 +3,11 @@ import { MaxUint256, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
+import { until } from "../../support/until";
 import { audit } from "./audit";
-import { accountOf, act, balance, button, confirm, position, see } from "./holder";
+import { SLOW, accountOf, act, balance, button, confirm, position, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { startPublicPlayground } from "./playground";
 import { chooseTable } from "./table";
@@ -155,7 +155,7 @@ describe("A player without gas, on a site with the default limits", () => {
     // The page does not list a withdrawal that was already paid when it was loaded.
     const isPaid = async (): Promise<boolean> => (await provider.getBalance(account)) > before;
     if (!(await isPaid())) await position(page, "Withdrawal of").waitFor();
-    await until("the withdrawal's payment", isPaid);
+    await until("the withdrawal is paid", isPaid, SLOW);
   }
 
   /** Runs a journey for a new player. Returns its failure together with the text of the page, or nothing. */

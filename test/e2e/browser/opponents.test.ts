@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import type { Browser } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import type { GameResult, Player } from "../../../protocol/api/indexerApi";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { heist } from "../../../sdk/games/heist";
+import { until } from "../../support/until";
 import { audit } from "./audit";
-import { accountOf, button, confirm, link, see } from "./holder";
+import { SLOW, accountOf, button, confirm, link, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, follow, invite, mark, playOut, turn } from "./table";
@@ -88,11 +88,11 @@ describe("A player whose opponent is not there", () => {
     // The last 32 bytes of the state are the bot's commitment.
     const isSealed = async () =>
       !/0{64}$/.test((await read<{ state: string }>(`/rollup/sessions/${Number.parseInt(table)}`)).state);
-    await until("the bot's choice", isSealed);
+    await until("the bot has sealed its choice", isSealed, SLOW);
     await local.site.without("bots", () => boardOf(page).getByRole("button", { name: "Send 4" }).click());
     await playOut([page], /^Send/);
     await audit(page, "bot-result");
-    await until("the result", async () => (await page.request.get(`/api/results/${table}`)).ok());
+    await until("the indexer has the result", async () => (await page.request.get(`/api/results/${table}`)).ok(), SLOW);
     // Both players made every move, so the bot did not lose by a timeout.
     expect(heist.read(getBytes((await read<GameResult>(`/api/results/${table}`)).state)).late).to.deep.equal([]);
     const { ratings } = await read<Player>(`/api/players/${owner}`);

@@ -1,8 +1,8 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
+import { until } from "../../support/until";
 import { audit, expectAccessible, picture } from "./audit";
 import {
   SLOW,
@@ -233,8 +233,7 @@ describe("Two people without a wallet", () => {
     const vault = deployment.rollup?.vault;
     for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Withdrawal of/ }))) {
       const leaf = (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
-      const limit = AbortSignal.timeout(FINAL_MS);
-      while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });
+      await until("the sponsor claims the withdrawal", () => vault?.isClaimed(leaf), { timeout: FINAL_MS });
     }
     expect(await provider.getBalance(anywhere)).to.equal(received[0]);
   });

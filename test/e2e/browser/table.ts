@@ -1,5 +1,5 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { FrameLocator, Locator, Page } from "playwright-core";
+import { LONG_WAIT, until } from "../../support/until";
 import { SLOW, confirm } from "./holder";
 import { pressAsPlayer } from "./person";
 
@@ -39,9 +39,9 @@ export async function follow(page: Page, link: string): Promise<void> {
 async function seatOf(page: Page): Promise<string | null> {
   const table = page.locator(".table[data-seat]");
   const start = page.locator(".invitation").getByRole("button", { name: "Start game", disabled: false });
-  for (const limit = AbortSignal.timeout(2 * SLOW.timeout); ; limit.throwIfAborted()) {
+  const isSeated = async (): Promise<boolean> => {
     await table.or(start).first().waitFor({ state: "attached" });
-    if ((await table.count()) > 0) return table.getAttribute("data-seat");
+    if ((await table.count()) > 0) return true;
     const hasStake = (await page.locator('.invitation[data-stake="0"]').count()) === 0;
     // The button disappears if the game starts just as the confirmation lapses.
     const isPressed = await start.click({ timeout: 10_000 }).then(
@@ -49,7 +49,10 @@ async function seatOf(page: Page): Promise<string | null> {
       () => false,
     );
     if (isPressed && hasStake) await confirm(page);
-  }
+    return false;
+  };
+  await until("the player is seated", isSeated, LONG_WAIT);
+  return table.getAttribute("data-seat");
 }
 
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
@@ -79,7 +82,6 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
 
 const isTableUrl = (url: string): boolean => url.includes("/table/");
 
-const BUTTON_POLL_MS = 250;
 /** The time limit of the first attempt at a click. */
 const FIRST_CLICK_MS = 1_500;
 /** More button presses than a player needs for any of the games. */
@@ -92,18 +94,21 @@ const MAX_PRESSES = 500;
  * exceed a fixed limit, so each attempt gets more time than the one before.
  */
 async function pressUnlessEnded(button: Locator, hasEnded: () => Promise<boolean>): Promise<void> {
-  const limit = AbortSignal.timeout(SLOW.timeout);
+  let attempts = 0;
   let cause: unknown;
-  for (let attempts = 0; !(await hasEnded()); await delay(BUTTON_POLL_MS)) {
-    if (limit.aborted) throw new Error(`The game has not ended, and ${button} cannot be pressed.`, { cause });
+  const press = async (): Promise<boolean> => {
+    if (await hasEnded()) return true;
     try {
       // Unlike a locator, a handle does not move on to the board of a tournament's next game.
       const [element] = await button.elementHandles();
-      if (element !== undefined) return await element.click({ timeout: ++attempts * FIRST_CLICK_MS });
+      await element?.click({ timeout: ++attempts * FIRST_CLICK_MS });
+      return element !== undefined;
     } catch (error) {
       cause = error;
+      return false;
     }
-  }
+  };
+  await until(`${button} is pressed or the game ends`, press, { ...SLOW, details: () => String(cause ?? "") });
 }
 
 /** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */

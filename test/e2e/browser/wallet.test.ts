@@ -4,9 +4,9 @@ import { Wallet, dataSlice, ZeroAddress, parseEther, type ContractTransactionRes
 import type { Browser, Locator, Page, Route } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import type { LaneFeesStruct } from "../../../typechain-types/contracts/crosschain/Gateway";
+import { until } from "../../support/until";
 import { audit, expectAccessible } from "./audit";
 import {
   SLOW,
@@ -66,8 +66,9 @@ describe("A holder with an installed wallet", () => {
       const due = (await local.network.home.deployment.cosStaking!.clock()) + parameters.delays.lanes;
       return async () => {
         await until(
-          "the delay of the fee",
+          "the fee's delay has passed",
           async () => (await local.network.home.deployment.cosStaking!.clock()) > due,
+          SLOW,
         );
         return mined(manager.execute(gateway, data));
       };

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { startPrivateServer } from "../../../devnet/site/startPrivateServer";
 import { TREASURE } from "../../../devnet/apps/world/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { audit, picture } from "./audit";
@@ -36,7 +36,7 @@ describe("The world", () => {
     await local.seed("world");
     // The grid follows the chain a moment later. A page that finds no building near loads the relay's code at once.
     const grid = async () => (await fetch(`${local.webApp.url}/grid?x=0&y=0&radius=2`)).text();
-    await until("the town's buildings", async () => (await grid()).includes('"scene"'));
+    await until("the town's buildings are indexed", async () => (await grid()).includes('"scene"'), SLOW);
     people = [await newPerson(browser, local.webApp.url), await newPerson(browser, local.webApp.url, "phone")];
     [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
@@ -197,8 +197,10 @@ describe("The world", () => {
         await page.goto(
           `${pathToFileURL(join(folder, "world.html"))}#servers=${liar.origin},${local.webApp.url},${second.url}&at=0,0`,
         );
-        await until("every scene", async () =>
-          grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))),
+        await until(
+          "every scene is requested",
+          async () => grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))),
+          SLOW,
         );
         await travel(page, 0, 1);
         await see(page.getByRole("heading"), "Ada’s garden");

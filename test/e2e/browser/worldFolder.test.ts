@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { until } from "../../../devnet/site/passTime";
 import { around } from "../../../web/src/features/world/land/grid";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 import { png, stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { expectAccessible } from "./audit";
@@ -54,8 +54,9 @@ describe("world.html in a folder, on a stranger's host", () => {
     const session = await page.context().newCDPSession(page);
     const measure = async (parcels: number) => {
       await until(
-        "the parcels",
+        "the parcels' files are requested",
         async () => new Set(host.asked.filter((path) => path.startsWith("/ipfs/"))).size >= 2 * parcels,
+        SLOW,
       );
       await atRest(page);
       // Buffers are made when their mesh is first in sight.
@@ -99,7 +100,11 @@ describe("world.html in a folder, on a stranger's host", () => {
       new MutationObserver(() => entered.push(world.dataset.at)).observe(world, { attributeFilter: ["data-at"] });
     }`);
     await page.touchscreen.tap(DEVICES.phone.viewport.width / 2, 100);
-    await until("the parcel to the north", async () => (await page.evaluate<string[]>("entered")).includes("50,49"));
+    await until(
+      "the visitor enters the parcel to the north",
+      async () => (await page.evaluate<string[]>("entered")).includes("50,49"),
+      SLOW,
+    );
     await travel(page, 50, 50);
     // From above, so that the camera is nearest to this parcel.
     await page.mouse.move(200, 200);
@@ -115,14 +120,14 @@ describe("world.html in a folder, on a stranger's host", () => {
     const hidden = await atRest(page);
     await expectAccessible(page);
     await button(page, "Show anyway").click();
-    await until("the parcel", async () => (await drawingOf(page)).frames > hidden.frames);
+    await until("the parcel is drawn", async () => (await drawingOf(page)).frames > hidden.frames, SLOW);
     expect(await page.getByText("could not draw it").count()).to.equal(0);
   });
 
   it("draws two eyes in WebXR, and walks by the thumbstick", async () => {
     await visit("50,50", HEADSET);
     await button(page, "Enter VR").click();
-    await until("two eyes", async () => (await drawingOf(page)).eyes === 2);
+    await until("the world is drawn for two eyes", async () => (await drawingOf(page)).eyes === 2, SLOW);
     await page.evaluate(`headset.controllers.left.updateAxes("thumbstick", 1, 0)`);
     await page.locator('.world:not([data-at="50,50"])').waitFor({ state: "attached" });
   });

@@ -5,13 +5,13 @@ import { Wallet, ZeroAddress, ZeroHash, id, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
-import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { accountOf } from "../../support/localAccounts";
+import { until } from "../../support/until";
 import { audit, expectAccessible, picture } from "./audit";
 import {
   SLOW,
@@ -95,14 +95,18 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const gold = local.tokens.gold.home.connect(alice);
     const paid = { ...AMPLE_GAS, value: await gold.qcpFee(remote.node.chainId) };
     let sentIn: bigint | undefined;
-    await until("a sample", async () => {
-      if ((await liveness.lastCheckedBlock()) > paused) return true;
-      // Only a header of the current epoch is sampled, and one ends every five minutes.
-      const epoch = await home.deployment.gateway.currentEpoch();
-      if (epoch !== sentIn) await (await gold.qcpExchange(recipient, 1n, paid)).wait();
-      sentIn = epoch;
-      return false;
-    });
+    await until(
+      "a liveness check samples a later block",
+      async () => {
+        if ((await liveness.lastCheckedBlock()) > paused) return true;
+        // Only a header of the current epoch is sampled, and one ends every five minutes.
+        const epoch = await home.deployment.gateway.currentEpoch();
+        if (epoch !== sentIn) await (await gold.qcpExchange(recipient, 1n, paid)).wait();
+        sentIn = epoch;
+        return false;
+      },
+      SLOW,
+    );
     const { registry, revenue } = home.deployment.games!;
     const [studio, value] = [home.account(ACCOUNTS.bob), parseEther("10")];
     studio.reset();
@@ -261,7 +265,11 @@ describe("A complaint", () => {
       await act(button(arbiter.page, "Submit ruling"));
 
       await page.getByText("It is blocked permanently.").waitFor(SLOW);
-      await until("the host's refusal", async () => (await page.request.get(`/files/${cid}`)).status() === 410);
+      await until(
+        "the file server refuses the file",
+        async () => (await page.request.get(`/files/${cid}`)).status() === 410,
+        SLOW,
+      );
       await link(page, "Appeal").click();
       await button(page, "Appeal for 100 COS").waitFor();
       for (const person of [plaintiff, arbiter]) await person.leave();

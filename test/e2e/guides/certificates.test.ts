@@ -10,7 +10,6 @@ import { stringify } from "yaml";
 import { endWithParent } from "../../../devnet/endWithParent";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { selfSignedCertificate } from "../../../devnet/site/haproxy";
-import { until } from "../../../devnet/site/passTime";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
@@ -18,6 +17,7 @@ import { startProxy } from "../../../services/proxy/startProxy";
 import { edgeSettings } from "../../../services/supervisor/initSite";
 import { loadProxyConfig } from "../../../services/supervisor/loadProxyConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../support/until";
 
 const HOST = "127.0.0.1";
 
@@ -53,7 +53,7 @@ describe("The reverse proxy's certificate, from the Pebble test authority", () =
     run("pebble", ["-config", join(folder, "pebble.json"), "-dnsserver", dns]);
     process.env.LEGO_CA_CERTIFICATES = ca;
     cleanups.push(() => delete process.env.LEGO_CA_CERTIFICATES);
-    await until("Pebble", async () => (await handshake(port)) !== undefined);
+    await until("Pebble accepts connections", async () => (await handshake(port)) !== undefined, LONG_WAIT);
   }
 
   after(async () => {

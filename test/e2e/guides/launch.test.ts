@@ -7,13 +7,13 @@ import type { Browser } from "playwright-core";
 import { parse, stringify } from "yaml";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { selfSignedCertificate } from "../../../devnet/site/haproxy";
-import { until } from "../../../devnet/site/passTime";
 import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../../relayer/layer2/probe/outageMonitor";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import type { SiteReport } from "../../../services/supervisor/supervise";
 import { Terminal } from "../../support/processes/terminal";
 import { holdLesson } from "../../support/scenes/classroom";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../support/until";
 import { expectAccessible } from "../browser/audit";
 import { SLOW, cashOut } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
@@ -72,17 +72,23 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
       (response) => response.json() as Promise<SiteReport>,
       () => undefined,
     );
-  const ready = (port: number): Promise<void> =>
-    until("the site", async () => (await report(port))?.ready === true, START_MS).catch(async () => {
-      const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
-      throw new Error(`${(await report(port))?.reasons.join("; ")}\n${logs.join("\n")}`);
-    });
+  const ready = (port: number) =>
+    until("the site is ready", async () => (await report(port))?.ready === true, { timeout: START_MS }).catch(
+      async () => {
+        const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
+        throw new Error(`${(await report(port))?.reasons.join("; ")}\n${logs.join("\n")}`);
+      },
+    );
   /** Resolves when the sequencer's probe gets through the proxy. */
-  const reachable = (): Promise<void> =>
-    until("the probe", async () => {
-      const response = await fetch(`http://127.0.0.1:${first + 2}${TIMEOUT_STATUS_PATH}`);
-      return ((await response.json()) as TimeoutStatus).outage === undefined;
-    });
+  const reachable = () =>
+    until(
+      "the probe reports no outage",
+      async () => {
+        const response = await fetch(`http://127.0.0.1:${first + 2}${TIMEOUT_STATUS_PATH}`);
+        return ((await response.json()) as TimeoutStatus).outage === undefined;
+      },
+      LONG_WAIT,
+    );
   const metrics = async (port: number) => (await fetch(`http://127.0.0.1:${port + 1}/metrics`)).text();
   const edit = (file: string, change: (text: string) => string): void =>
     writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
@@ -181,7 +187,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     const [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) page.setDefaultTimeout(SLOW.timeout);
     // The proxy was started before the site was ready, and says that it is down until it has asked again.
-    await until("the site behind the proxy", async () => (await ada.goto("/"))?.ok() === true, START_MS);
+    await until("the proxy serves the site", async () => (await ada.goto("/"))?.ok() === true, { timeout: START_MS });
     const visitor = await browser.newPage({ ignoreHTTPSErrors: true });
     let requests = 0;
     await visitor.on("request", () => requests++).goto(origin, { waitUntil: "networkidle", ...SLOW });

@@ -11,8 +11,8 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import { commandsUnder } from "../../docs/markdown";
 import { Terminal } from "../../support/processes/terminal";
-import { until } from "../../support/scenes/operators";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../support/until";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 /** Files that a user makes in a clone. */
@@ -108,13 +108,20 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
     relayer = terminal(start ?? "");
     await relayer.says('"certifier":true');
     expect(relayer.output).to.contain('"challenger":true');
-    await until(async () => (await fetch(`http://127.0.0.1:${port}/ready`)).ok, log);
+    await until("the relayer is ready", async () => (await fetch(`http://127.0.0.1:${port}/ready`)).ok, {
+      ...LONG_WAIT,
+      details: log,
+    });
     const [findings, state] = await Promise.all([run(doctor ?? "", 1), run(status ?? "", 1)]);
     expect(findings.match(/(?<=^✗ )\w+/gm), findings).to.deep.equal(["quorum", "peers"]);
     expect(state.match(/^! .{10}/gm), state).to.deep.equal(["! the quorum"]);
 
     const period = await liveness.openPeriod();
     await chain.node.rpc("evm_increaseTime", [RENEW_AFTER_SECONDS]);
-    await until(async () => (await registry.latestEpoch()) === 2n && (await liveness.openPeriod()) > period, log);
+    await until(
+      "epoch 2 is published and the reward period is closed",
+      async () => (await registry.latestEpoch()) === 2n && (await liveness.openPeriod()) > period,
+      { ...LONG_WAIT, details: log },
+    );
   });
 });

@@ -12,7 +12,6 @@ import { WebSocket, WebSocketServer } from "ws";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { selfSignedCertificate, startHaproxy } from "../../../devnet/site/haproxy";
 import type { LocalProxy, LocalProxyOptions } from "../../../devnet/site/haproxy";
-import { until } from "../../../devnet/site/passTime";
 import { PAGE_PATHS_FILE } from "../../../protocol/api/siteNetwork";
 import { TOKEN_COOKIE, TOKEN_PARAMETER } from "../../../protocol/api/tokens";
 import { Tokens } from "../../../runtime/http/tokens";
@@ -21,6 +20,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
 import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../support/until";
 
 const SECRET = "5".repeat(64);
 const tokens = new Tokens(SECRET);
@@ -208,7 +208,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     (upstreams[name] as Upstream).state.isUp = isUp;
     const backend = name.startsWith("web") ? "web" : "leader";
     const line = `haproxy_server_status{proxy="${backend}",server="${name}",state="${isUp ? "UP" : "DOWN"}"} 1`;
-    await until(line, async () => (await proxy.metrics()).includes(line));
+    await until(`the proxy's metrics include ${line}`, async () => (await proxy.metrics()).includes(line), LONG_WAIT);
   }
 
   beforeEach(async () => {
@@ -444,7 +444,11 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
       times(20, (at) =>
         open(`127.0.1.${at + 1}`).write(`${head}a: ${"a".repeat(padding)}\r\n\r\n${"x".repeat(11_000)}`),
       );
-    await until("all requests", async () => (await keysOf("requests_by_client")).length === 20);
+    await until(
+      "the proxy has counted all 20 clients",
+      async () => (await keysOf("requests_by_client")).length === 20,
+      LONG_WAIT,
+    );
     expect((await get("/rollup")).status).to.equal(200);
     expect(sequencer.held).to.have.length(0);
   });
@@ -453,12 +457,12 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     await start();
     // The first four go ahead, because another thread of the proxy could count the fifth before the fourth is routed.
     void times(4, () => get("/rollup/hold"));
-    await until("the first requests", async () => sequencer.held.length === 4);
+    await until("the sequencer holds the first four requests", async () => sequencer.held.length === 4, LONG_WAIT);
     void times(36, () => get("/rollup/hold"));
-    await until("one address's slots", async () => sequencer.held.length === 8);
+    await until("one address has taken all of its slots", async () => sequencer.held.length === 8, LONG_WAIT);
     expect((await get("/rollup", { localAddress: "127.0.0.2" })).status).to.equal(200);
     void times(40, (at) => get("/rollup/hold", { localAddress: `127.0.1.${at + 1}` }));
-    await until("all slots", async () => sequencer.held.length === 16);
+    await until("all slots are taken", async () => sequencer.held.length === 16, LONG_WAIT);
     for (const subject of ["seat:1/0", "seat:probe"])
       expect((await get("/rollup/ping", { headers: bearer(subject) })).status).to.equal(200);
     expect(sequencer.held).to.have.length(16);
@@ -485,7 +489,11 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     await startEdited('"$CROWDED_CONNECTIONS"', "10");
     await get("/rollup", { headers: bearer("seat:1/0"), localAddress: "127.0.0.2" });
     const [, others] = ["127.0.0.2", "127.0.0.3"].map((address) => times(30, () => open(address)));
-    await until("the refusals", async () => (others?.filter(({ closed }) => closed).length ?? 0) >= 14);
+    await until(
+      "the proxy closes the excess connections",
+      async () => (others?.filter(({ closed }) => closed).length ?? 0) >= 14,
+      LONG_WAIT,
+    );
     const asked = ["127.0.0.2", "127.0.0.3", "127.0.0.4"].map((localAddress) => get("/", { localAddress }));
     expect(await statusesOf(asked)).to.deep.equal([200, undefined, 200]);
   });

@@ -11,8 +11,8 @@ import { BUILD } from "../../../runtime/version";
 import { sourceCommit } from "../../../tools/build/sourceCommit.cjs";
 import { npmStart, type NpmStart } from "../../support/processes/npmStart";
 import { Terminal } from "../../support/processes/terminal";
-import { until } from "../../support/scenes/operators";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../support/until";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const NETWORK_NAME = `release-test-${process.pid}`;
@@ -48,10 +48,10 @@ describe("A release, beside the network of `npm start`", () => {
     terminals.push(terminal);
     let hasExited = false;
     void terminal.ended.then(() => (hasExited = true));
-    await until(
-      async () => hasExited || isUp(url),
-      () => terminal.output,
-    );
+    await until("the server responds or its command exits", async () => hasExited || isUp(url), {
+      ...LONG_WAIT,
+      details: () => terminal.output,
+    });
     expect(hasExited, terminal.output).to.equal(false);
   }
 

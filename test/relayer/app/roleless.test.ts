@@ -3,7 +3,7 @@ import { startRelayer, type Relayer } from "../../../relayer/app/startRelayer";
 import { createLog } from "../../../runtime/log/log";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/scenes/operators";
+import { until } from "../../support/until";
 import { twoChains } from "./twoChains";
 
 describe("a relayer process without roles", () => {
@@ -20,9 +20,8 @@ describe("a relayer process without roles", () => {
     const working = Promise.all(relayer.parts.map((part) => part(stop.signal)));
     try {
       for (const name of ["relayer_store_up", "relayer_ready"]) {
-        await until(
-          async () => (await relayer.metrics.registry.getSingleMetricAsString(name)).endsWith(`${name} 1`),
-          () => `${name} stays 0`,
+        await until(`the metric ${name} is 1`, async () =>
+          (await relayer.metrics.registry.getSingleMetricAsString(name)).endsWith(`${name} 1`),
         );
       }
     } finally {

@@ -9,8 +9,9 @@ import type { TxManager } from "../../../runtime/ports";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { until } from "../../support/until";
 import { FakeChain, THERE } from "./support/fakeChain";
-import { Operator, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
+import { Operator, attestationSigner, epochOf, walletOf } from "../../support/scenes/operators";
 
 const BACK = opposite(THERE);
 /** Largest transaction that geth and BSC accept. */
@@ -103,7 +104,9 @@ describe("a deliverer with a backlog", () => {
     here.settle();
     await start();
     const done = (): boolean => there.state.inSeq === 2_048n && there.state.knownAck === 500n;
-    await until(done, () => JSON.stringify([`${there.state.inSeq}`, `${there.state.knownAck}`, offered.length]));
+    await until("the backlog is delivered and acknowledged", done, {
+      details: () => JSON.stringify([`${there.state.inSeq}`, `${there.state.knownAck}`, offered.length]),
+    });
     expect(offered.length).to.be.lessThan(40);
     expect(there.executed).to.have.length(2_048);
   });
@@ -116,17 +119,17 @@ describe("a deliverer with a backlog", () => {
     here.settle();
     rejects = () => true;
     await start();
-    await until(
-      () => operator.count("delivery_stuck") > 0,
-      () => `${offered.length} refused`,
-    );
+    await until("the operator reports a stuck delivery", () => operator.count("delivery_stuck") > 0, {
+      details: () => `${offered.length} refused`,
+    });
     const sizes = offered.map(({ messages, results }) => `${messages.length}:${results.length}`);
     const { rejections } = operator.events.find((event) => event.kind === "delivery_stuck") ?? { rejections: 0 };
     expect(sizes.slice(0, rejections)).to.deep.equal(["17:1", "17:0", "0:1", "16:0", "1:0"]);
     rejects = (data) => deliveryIn(data).messages.length > 16;
     await until(
+      "17 messages are delivered and one is acknowledged",
       () => there.state.inSeq === 17n && there.state.knownAck === 1n,
-      () => `${there.state.inSeq} delivered, ${offered.length} offered`,
+      { details: () => `${there.state.inSeq} delivered, ${offered.length} offered` },
     );
     expect(there.executed).to.have.length(17);
   });
@@ -143,10 +146,9 @@ describe("a deliverer with a backlog", () => {
       await stranger.submit({ key: "faster", to: there.gateway, data, gasLimit: 1n }, new AbortController().signal);
     };
     await start();
-    await until(
-      () => there.state.inSeq === 60n,
-      () => `${there.state.inSeq} delivered, ${offered.length} offered`,
-    );
+    await until("60 messages are delivered", () => there.state.inSeq === 60n, {
+      details: () => `${there.state.inSeq} delivered, ${offered.length} offered`,
+    });
     expect([offered.length, there.transactions]).to.deep.equal([1, 2]);
     expect(there.executed).to.deep.equal(here.sent.map(({ seq }) => seq));
   });

@@ -1,8 +1,9 @@
 import { expect } from "chai";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { opposite } from "../../../relayer/cassini/lane";
-import { Operator, StorePeer, epochOf, until, walletOf } from "../../support/scenes/operators";
+import { Operator, StorePeer, epochOf, walletOf } from "../../support/scenes/operators";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
+import { until } from "../../support/until";
 import { FakeChain, THERE } from "./support/fakeChain";
 
 const BACK = opposite(THERE);
@@ -19,7 +20,7 @@ describe("A relayer with two signing keys", () => {
   /** While this is set, no transaction reaches the remote chain. */
   let isCutOff: boolean;
 
-  const untilTrue = (holds: () => boolean | Promise<boolean>) => until(holds, () => `${alice}\n${bob}`);
+  const details = (): string => `${alice}\n${bob}`;
 
   function access(chain: FakeChain, { name }: Operator): CassiniChain {
     const txManager = chain.txManager(walletOf(`${name} sends`).address);
@@ -76,21 +77,31 @@ describe("A relayer with two signing keys", () => {
 
   it("signs for each gateway with the key of its epoch, and brings a lagging gateway up with the old key", async () => {
     send(here);
-    await untilTrue(() => here.state.knownAck === 1n);
+    await until("the first message is acknowledged", () => here.state.knownAck === 1n, { details });
     expect(signer.requests).to.equal(0);
 
     isCutOff = true;
     publish(2n);
     publish(3n);
     for (const chain of [here, there]) send(chain);
-    await untilTrue(async () => (await epochsOf("alice's next key")).includes(3n));
-    await untilTrue(
+    await until(
+      "Alice's next key has signed for epoch 3",
+      async () => (await epochsOf("alice's next key")).includes(3n),
+      { details },
+    );
+    await until(
+      "Alice's old key has signed the other chain's latest block",
       async () => (await alice.store.attestations.lastBlockOf(BACK, alice.signer.address)) === there.head,
+      { details },
     );
     expect([there.state.epoch, await epochsOf("alice's next key", BACK)]).to.deep.equal([1n, []]);
 
     isCutOff = false;
-    await untilTrue(() => here.state.knownAck === 2n && there.state.knownAck === 1n);
+    await until(
+      "the messages of both chains are acknowledged",
+      () => here.state.knownAck === 2n && there.state.knownAck === 1n,
+      { details },
+    );
     expect([there.state.epoch, there.executed, here.executed]).to.deep.equal([3n, [1n, 2n], [1n]]);
     expect([await epochsOf("alice"), await epochsOf("alice", BACK)]).to.deep.equal([[1n], [1n]]);
     expect([await epochsOf("alice's next key"), await epochsOf("alice's next key", BACK)]).to.deep.equal([
@@ -103,10 +114,14 @@ describe("A relayer with two signing keys", () => {
     signer.isDown = true;
     publish(2n);
     send(here);
-    await untilTrue(() => there.state.epoch === 2n && signer.requests > 2);
+    await until(
+      "the other chain is at epoch 2 and the signer is asked repeatedly",
+      () => there.state.epoch === 2n && signer.requests > 2,
+      { details },
+    );
     expect(there.executed).to.deep.equal([]);
     signer.isDown = false;
-    await untilTrue(() => here.state.knownAck === 1n);
+    await until("the message is acknowledged", () => here.state.knownAck === 1n, { details });
     expect([there.executed, alice.count("signing_rejected")]).to.deep.equal([[1n], 0]);
   });
 });

@@ -8,8 +8,9 @@ import { orAborted } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { AttestationPeer } from "../../../runtime/ports";
 import { signDigest } from "../../support/contracts/crosschain";
+import { until } from "../../support/until";
 import { FAILING, FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
-import { Operator, StorePeer, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
+import { Operator, StorePeer, attestationSigner, epochOf, walletOf } from "../../support/scenes/operators";
 
 const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
@@ -58,14 +59,14 @@ describe("runCassini over two model chains", () => {
 
   const startAll = (): Promise<void[]> => Promise.all(operators.map((operator) => start(operator)));
 
-  const untilTrue = (holds: () => boolean | Promise<boolean>) => until(holds, () => operators.join("\n"));
+  const details = (): string => operators.join("\n");
 
   async function untilRelayed(): Promise<void> {
     const done = (): boolean =>
       [here, there].every((chain) => chain.state.knownAck === chain.state.toSeq) &&
       here.state.inSeq === there.state.toSeq &&
       there.state.inSeq === here.state.toSeq;
-    await untilTrue(done);
+    await until("all messages are delivered and acknowledged", done, { details });
   }
 
   const sequence = (count: number): bigint[] => Array.from({ length: count }, (_, index) => BigInt(index) + 1n);
@@ -111,8 +112,10 @@ describe("runCassini over two model chains", () => {
           event.error.code === "LANE_MISMATCH" &&
           event.error.context.gateway === THERE.targetGateway,
       ).length;
-    await untilTrue(() =>
-      operators.every((each) => mismatches(each, "attestor") > 0 && mismatches(each, "watcher") > 0),
+    await until(
+      "every attestor and watcher reports a mismatch",
+      () => operators.every((each) => mismatches(each, "attestor") > 0 && mismatches(each, "watcher") > 0),
+      { details },
     );
     for (const { store, signer } of operators) {
       expect(await store.attestations.bySigner(THERE, signer.address, -1n, 10)).to.deep.equal([]);
@@ -176,7 +179,11 @@ describe("runCassini over two model chains", () => {
     await Promise.all(operators.slice(0, 2).map((operator) => start(operator)));
     here.send();
     here.settle();
-    await untilTrue(() => operators.slice(0, 2).every((operator) => operator.count("signed") === 1));
+    await until(
+      "the two running operators have signed",
+      () => operators.slice(0, 2).every((operator) => operator.count("signed") === 1),
+      { details },
+    );
     expect(there.transactions).to.equal(0);
   });
 
@@ -211,7 +218,7 @@ describe("runCassini over two model chains", () => {
       alice.events.flatMap((event) =>
         event.kind === "failed" && event.error instanceof RelayerError ? [event.error.code] : [],
       );
-    await untilTrue(() => rejectedBy().includes("LOGS_INCOMPLETE"));
+    await until("the incomplete logs are rejected", () => rejectedBy().includes("LOGS_INCOMPLETE"), { details });
     const rejection = alice.events.find((event) => event.kind === "logs_rejected");
     expect(rejection).to.deep.include({ attempt: 0, lane: THERE });
     expect(alice.count("signed")).to.equal(0);
@@ -237,7 +244,7 @@ describe("runCassini over two model chains", () => {
     }
     const [alice] = operators as [Operator];
     await start(alice, {}, []);
-    await untilTrue(() => alice.count("watched") > 0);
+    await until("Alice has read the source chain", () => alice.count("watched") > 0, { details });
     // The newest state, the one before it, and the other lane's end.
     expect(here.proofs).to.be.lessThan(5);
     const headers = await alice.store.blocks.headers(THERE, -1n, 100);
@@ -253,7 +260,7 @@ describe("runCassini over two model chains", () => {
     here.mine();
     there.send();
     there.settle();
-    await untilTrue(() => here.state.inSeq === 1n);
+    await until("the message from the other chain is delivered", () => here.state.inSeq === 1n, { details });
     const signed = operators.flatMap(({ events }) => events.filter((event) => event.kind === "signed"));
     expect(signed.every((event) => event.kind === "signed" && event.lane !== THERE)).to.equal(true);
   });
@@ -265,7 +272,11 @@ describe("runCassini over two model chains", () => {
     await Promise.all([alice, bob, carol].map((operator) => start(operator)));
     here.send();
     here.settle();
-    await untilTrue(async () => (await bob.store.attestations.lastBlockOf(THERE, alice.signer.address)) === here.head);
+    await until(
+      "Bob has collected Alice's latest signature",
+      async () => (await bob.store.attestations.lastBlockOf(THERE, alice.signer.address)) === here.head,
+      { details },
+    );
     const lost = await alice.store.attestations.bySigner(THERE, undefined, -1n, 10);
     await alice.close();
 
@@ -279,7 +290,7 @@ describe("runCassini over two model chains", () => {
     expect(other.state.toSeq).to.equal(here.state.toSeq);
     here = other;
     await start(restored);
-    await untilTrue(() => restored.count("signing_rejected") > 0);
+    await until("the restored operator refuses to sign", () => restored.count("signing_rejected") > 0, { details });
     expect(restored.events.filter(({ kind }) => kind === "recovered").length).to.be.greaterThan(0);
     expect(await restored.store.attestations.bySigner(THERE, undefined, -1n, 10)).to.deep.equal(lost);
   });
@@ -290,11 +301,11 @@ describe("runCassini over two model chains", () => {
     here.send();
     here.settle();
     await start(alice);
-    await untilTrue(() => alice.count("recovering") > 1);
+    await until("Alice has tried to recover twice", () => alice.count("recovering") > 1, { details });
     expect(alice.events.find(({ kind }) => kind === "recovering")).to.deep.include({ responded: 0, needed: 2 });
     expect(alice.count("signed")).to.equal(0);
     for (const peer of peers) if ([bob.name, carol.name].includes(peer.publicUrl)) peer.down = false;
-    await untilTrue(() => alice.count("signed") > 0);
+    await until("Alice signs", () => alice.count("signed") > 0, { details });
   });
 
   it("asks as many peers as the proven set needs, whatever an endpoint says of it", async () => {
@@ -310,7 +321,7 @@ describe("runCassini over two model chains", () => {
     await start(alice);
     const told = () =>
       alice.events.find((event) => event.kind.startsWith("recover") && "lane" in event && event.lane === THERE);
-    await untilTrue(() => told() !== undefined);
+    await until("Alice reports on her recovery", () => told() !== undefined, { details });
     expect(told()).to.deep.include({ kind: "recovering", responded: 0, needed: 2 });
   });
 
@@ -324,7 +335,7 @@ describe("runCassini over two model chains", () => {
     here.send();
     here.settle();
     await start(alice);
-    await untilTrue(() => alice.count("signed") > 0);
+    await until("Alice signs", () => alice.count("signed") > 0, { details });
   });
 
   it("signs although one peer tells of signatures without end, and another one never answers", async () => {
@@ -344,7 +355,7 @@ describe("runCassini over two model chains", () => {
     });
     const unavailable = ofAlice("silent", (_, signal) => orAborted(new Promise<never>(() => undefined), signal));
     await start(alice, {}, [...peers.slice(1, 3), endless, unavailable]);
-    await untilTrue(() => alice.count("signed") > 0);
+    await until("Alice signs", () => alice.count("signed") > 0, { details });
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });
 
@@ -364,7 +375,11 @@ describe("runCassini over two model chains", () => {
       rotations: async () => [],
     };
     await start(alice, {}, [witness]);
-    await untilTrue(() => alice.events.some((event) => event.kind === "recovering" && event.lane === THERE));
+    await until(
+      "Alice starts to recover the lane",
+      () => alice.events.some((event) => event.kind === "recovering" && event.lane === THERE),
+      { details },
+    );
     await evidence.markSeen(0n);
     expect(await evidence.candidates(stolen.signer, 0n)).to.deep.equal([stolen]);
   });
@@ -388,7 +403,7 @@ describe("runCassini over two model chains", () => {
       signature: mallory.signHeader(content, target),
     });
     await start(alice, {}, [peer]);
-    await untilTrue(() => alice.count("collected") > 0);
+    await until("Alice collects the signatures", () => alice.count("collected") > 0, { details });
     const kept = await alice.store.attestations.bySigner(THERE, mallory.address, -1n, 10);
     expect(kept.map((attestation) => headerDigest(attestation.header, target))).to.have.members(
       [header, later, twin].map((each) => headerDigest(each, target)),
@@ -408,7 +423,11 @@ describe("runCassini over two model chains", () => {
     await start(alice, {}, [peerThatSays("mallory", () => [forged, foreign, elsewhere])]);
     const reasons = (): readonly string[] =>
       alice.events.flatMap((event) => (event.kind === "peer_misbehaved" ? [event.reason] : []));
-    await untilTrue(() => reasons().includes("wrong_signature") && reasons().includes("wrong_lane"));
+    await until(
+      "Alice reports the wrong signature and the wrong lane",
+      () => reasons().includes("wrong_signature") && reasons().includes("wrong_lane"),
+      { details },
+    );
     for (const signer of [dave, stranger]) {
       expect(await alice.store.attestations.bySigner(THERE, signer.address, -1n, 10)).to.deep.equal([]);
     }
@@ -430,8 +449,10 @@ describe("runCassini over two model chains", () => {
       return call(to, data);
     };
     await start(alice, {}, [peerThatSays("mallory", () => page)]);
-    await untilTrue(
+    await until(
+      "Alice's collector has failed three times",
       () => alice.events.filter((event) => event.kind === "failed" && event.part === "collector").length > 2,
+      { details },
     );
     expect(asked.size).to.be.lessThan(6);
   });
@@ -454,7 +475,7 @@ describe("runCassini over two model chains", () => {
       ]);
     });
     await start(alice, {}, colluding);
-    await untilTrue(() => alice.count("collected") >= 3);
+    await until("Alice has collected three responses", () => alice.count("collected") >= 3, { details });
     expect(there.transactions).to.equal(0);
   });
 
@@ -466,7 +487,7 @@ describe("runCassini over two model chains", () => {
     const next = epochOf(2n, ["alice", "bob", "carol", "erin"], 2_000_100_000n);
     here.rotate(next);
     here.settle();
-    await untilTrue(() => there.state.epoch === 2n);
+    await until("the other chain is at epoch 2", () => there.state.epoch === 2n, { details });
     there.settle();
     here.send();
     there.send();

@@ -9,8 +9,9 @@ import { backUp, restoreElsewhere } from "../../support/backups";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
+import { until } from "../../support/until";
 import { FakeChain, THERE } from "./support/fakeChain";
-import { Operator, StorePeer, epochOf, until, walletOf } from "../../support/scenes/operators";
+import { Operator, StorePeer, epochOf, walletOf } from "../../support/scenes/operators";
 
 const LANES = [THERE, opposite(THERE)];
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -95,16 +96,13 @@ describe("an attestor that is restored from an online backup", () => {
       ),
     );
     nextBlock();
-    await until(
-      async () => (await lastOf(alice, alice)) === here.head,
-      () => "alice signed nothing",
-    );
+    await until("Alice signs the latest block", async () => (await lastOf(alice, alice)) === here.head);
     const before = await signedBy(alice);
     const backup = await backUpOperator(alice);
     for (let block = 0; block < BLOCKS_AFTER_BACKUP; block++) nextBlock();
     await until(
+      "Alice has her own and Bob's signature of the latest block",
       async () => (await lastOf(alice, alice)) === here.head && (await lastOf(alice, bob)) === here.head,
-      () => "alice or bob fell behind",
     );
     const all = await signedBy(alice);
     expect(all.length).to.be.greaterThan(before.length);
@@ -118,8 +116,8 @@ describe("an attestor that is restored from an online backup", () => {
     const { restored, all, bob, carol } = await lostAfterBackup();
     await start(restored, [bob, carol]);
     await until(
+      "the restored operator signs the latest block",
       async () => (await lastOf(restored, restored)) === here.head,
-      () => "alice did not come back",
     );
     expect(await signedBy(restored)).to.deep.equal(all);
     const adopted = restored.events.find((event) => event.kind === "recovered" && event.lane === THERE);
@@ -131,8 +129,8 @@ describe("an attestor that is restored from an online backup", () => {
     // Operators of the same names with empty stores.
     await start(restored, [await opened("bob"), await opened("carol")]);
     await until(
+      "the restored operator signs the latest block",
       async () => (await lastOf(restored, restored)) === here.head,
-      () => "alice did not come back",
     );
     expect(await signedBy(restored)).to.deep.equal(all);
     const recovered = restored.events.find((event) => event.kind === "recovered" && event.lane === THERE);

@@ -4,7 +4,8 @@ import { rollupObserver } from "../../../relayer/layer2/follower/observeFollower
 import { sequencerObserver } from "../../../relayer/layer2/sequencer/observeSequencer";
 import { createLog } from "../../../runtime/log/log";
 import { Metrics } from "../../../runtime/metrics/metrics";
-import { MemoryChain, newDirectory, start, until } from "../../support/layer2/sequencer";
+import { MemoryChain, newDirectory, start } from "../../support/layer2/sequencer";
+import { until } from "../../support/until";
 
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 const clock = { now: () => 7_000 };
@@ -30,7 +31,7 @@ describe("the metrics that layer 2's alerts read", () => {
     const [chain, directory, metrics] = [new MemoryChain(), newDirectory(), new Metrics()];
     const observe = sequencerObserver({ log, metrics, clock });
     const first = await start(chain, directory, { send: false });
-    await until(() => first.sequencer.progress.sealed > 0n);
+    await until("the first batch is sealed", () => first.sequencer.progress.sealed > 0n);
     await first.stop();
     const { events, stop } = await start(chain, directory, { send: false });
     await stop();

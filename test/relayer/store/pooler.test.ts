@@ -4,8 +4,8 @@ import { openPostgres } from "../../../runtime/sql/postgres";
 import { Store } from "../../../relayer/store/store";
 import { startPooler, type Pooler } from "../../support/store/pooler";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
-import { until } from "../../support/scenes/operators";
 import { LANE } from "../../support/store/storeSamples";
+import { until } from "../../support/until";
 
 describe("a store over PostgreSQL behind a pooler", () => {
   let server: LocalPostgres;
@@ -33,10 +33,10 @@ describe("a store over PostgreSQL behind a pooler", () => {
     const forgotten = engine.db.transaction().execute(async (tx) => {
       await sql`select 1`.execute(tx);
       await until(
+        "no session is idle in a transaction",
         async () =>
           (await sql`select 1 from pg_stat_activity where state = 'idle in transaction'`.execute(engine.db)).rows
             .length === 0,
-        () => "it stays",
       );
       await sql`select 1`.execute(tx);
     });
@@ -48,11 +48,7 @@ describe("a store over PostgreSQL behind a pooler", () => {
     pooler = await startPooler(await server.createDatabase("unheard"), "transaction");
     const faults: string[] = [];
     const store = await Store.open({ postgres: pooler.url }, ({ message }) => faults.push(message));
-    await until(
-      () => faults.length > 0,
-      () => "it says nothing",
-      20_000,
-    );
+    await until("the store reports a fault", () => faults.length > 0);
     expect(faults).to.have.length(1);
     expect(faults[0]).to.include("directly");
     await store.close();

@@ -5,10 +5,11 @@ import { targetOf } from "../../../relayer/cassini/lane";
 import { Store } from "../../../relayer/store/store";
 import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import { codeOf } from "../../support/failures";
-import { epochOf, until, walletOf } from "../../support/scenes/operators";
+import { epochOf, walletOf } from "../../support/scenes/operators";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { LANE, headerAt } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const ROLLUP = { chainId: 31_337n, rollup: LANE.sourceGateway };
 const OWN = { own: true, limit: 9 };
@@ -43,10 +44,7 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
     afterEach(() => Promise.all([signer.stop(), store.close()]));
 
     const untilRequests = (count: number) =>
-      until(
-        () => signer.requests === count,
-        () => "the signer was not asked",
-      );
+      until(`the signer has received ${count} requests`, () => signer.requests === count);
 
     /** Checks that other content is rejected without a request, and that the first content is signed and served once. */
     async function expectOnlyFirstContent(): Promise<void> {
@@ -65,8 +63,10 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
       const impatient = new RemoteKey({ ...signer.source, timeoutMs: 100 });
       const release = signer.hold();
       // On a busy machine, a request can time out before it has reached the signer.
-      while (signer.requests === 0)
+      await until("a request reaches the signer", async () => {
         expect(await codeOf(sign(store, impatient, "first"))).to.equal("SIGNER_UNAVAILABLE");
+        return signer.requests > 0;
+      });
       release();
       await signer.key.requireListed(new AbortController().signal);
       await expectOnlyFirstContent();

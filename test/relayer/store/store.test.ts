@@ -4,7 +4,6 @@ import { sql } from "kysely";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { messageSeed } from "../../../protocol/crosschain/hashChain";
 import {
   headerDigest,
@@ -26,7 +25,7 @@ import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import type { ChainLog } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
-import { until } from "../../support/scenes/operators";
+import { until } from "../../support/until";
 import { shouldKeepEvidence } from "./evidenceStore";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
@@ -777,14 +776,14 @@ describe("Store", () => {
           const before = heard;
           await one.attestations.sign(LANE, headerAt(block, block, id(`acc ${block}`)), testSigner("one"));
           block += 1n;
-          for (let look = 0; look < 50 && heard === before; look++) await delay(10);
-          return heard > before;
+          // A notification is lost if the listener is not connected yet, so the caller signs again.
+          return until("the notification arrives", () => heard > before, { timeout: 500 }).catch(() => false);
         };
-        await until(isHeard, () => "it hears nothing");
+        await until("the other store is notified", isHeard);
         await sql`select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'relayer notifier'`.execute(
           engine.db,
         );
-        await until(isHeard, () => "it hears nothing any more");
+        await until("the other store is notified after reconnecting", isHeard);
       } finally {
         for (const each of [engine, one, other]) await each.close();
       }
@@ -798,10 +797,7 @@ describe("Store", () => {
         const transaction = db.transaction().execute(async (tx) => {
           const { rows } = await sql<{ pid: number }>`select pg_backend_pid() as pid`.execute(tx);
           await sql`select pg_terminate_backend(${rows[0]?.pid})`.execute(db);
-          await until(
-            () => broken.length > 0,
-            () => "it does not break",
-          );
+          await until("the store reports the broken connection", () => broken.length > 0);
           await sql`select 1`.execute(tx);
         });
         expect(await transaction.catch(() => "rolled back")).to.equal("rolled back");
@@ -819,10 +815,10 @@ describe("Store", () => {
         const statements = [...first.statements, `select pg_sleep(${(2 * SHORT_MS) / 1_000})`];
         const slow = migrate(engine, [{ ...first, statements }]);
         await until(
+          "a migration holds the advisory lock",
           async () =>
             (await sql`select 1 from pg_locks where locktype = 'advisory' and granted`.execute(engine.db)).rows.length >
             0,
-          () => "nothing migrates",
         );
         const store = await Store.open(location, undefined, { queryTimeoutMs: SHORT_MS });
         await store.check();

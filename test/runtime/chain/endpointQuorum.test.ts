@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { AbiCoder, id, toBeHex, zeroPadValue } from "ethers";
-import { setTimeout as delay } from "node:timers/promises";
 import { laneSlots } from "../../../protocol/crosschain/laneStorage";
 import { ContractRevert, RelayerError, type RelayerErrorCode } from "../../../runtime/errors";
 import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPool";
@@ -10,6 +9,7 @@ import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoi
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { failure } from "../../support/expectError";
 import { mineBlocks, withTrailingFinality } from "../../support/endpoints/hardhatNode";
+import { until } from "../../support/until";
 
 const CHAIN_ID = 31_502;
 const REMOTE = 56n;
@@ -74,24 +74,25 @@ describe("EndpointQuorum", () => {
 
   /** Retries until the penalties of failed endpoints are over. */
   async function recovers<Result>(ask: () => Promise<Result>): Promise<Result> {
-    for (let tries = 0; tries < 50; tries++) {
+    let failure: unknown;
+    const attempt = async () => {
       try {
-        return await ask();
-      } catch {
-        await delay(20);
+        return { result: await ask() };
+      } catch (error) {
+        failure = error;
+        return undefined;
       }
-    }
-    return ask();
+    };
+    const { result } = await until("the endpoints recover", attempt, { details: () => String(failure) });
+    return result;
   }
 
   /** Asks until the answer is at least this block: a slow endpoint's answer counts in a later call. */
   async function reaches(number: bigint, ask: () => Promise<VerifiedBlock>): Promise<VerifiedBlock> {
-    for (let tries = 0; tries < 50; tries++) {
+    return until(`the endpoints agree on block ${number}`, async () => {
       const block = await ask();
-      if (block.number >= number) return block;
-      await delay(20);
-    }
-    return ask();
+      return block.number >= number && block;
+    });
   }
 
   async function emit(count: number): Promise<void> {

@@ -16,8 +16,7 @@ const GWEI = 10n ** 9n;
 const GIVE_UP_MS = 60_000;
 
 // Hardhat's node does not accept blob transactions. The tests that send one are in test/e2e/anvil.
-describe("a transaction with blobs", function () {
-  this.timeout(120_000);
+describe("a transaction with blobs", () => {
   let node: LocalNode;
   let endpoint: FaultyEndpoint;
   let written: SidecarBlob;

@@ -12,9 +12,10 @@ import type { TransactionCall, TxManager } from "../../../runtime/ports";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
 import { RemoteTxManager, txManagerCalls, type TxManagerCalls } from "../../../relayer/layer2/thread/remoteTxManager";
 import { Store } from "../../../relayer/store/store";
-import { realClock, until } from "../../support/scenes/operators";
+import { realClock } from "../../support/scenes/operators";
 import { testSigner } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
 const CALL: TransactionCall = { key: "a", to: ACCOUNT.sender, data: "0x", gasLimit: 21_000n };
@@ -84,10 +85,7 @@ class Process {
   }
 
   async sends(): Promise<void> {
-    await until(
-      async () => (await this.txManager.recover(this.signal)) !== undefined,
-      () => "it does not send",
-    );
+    await until("the process holds the lease", async () => (await this.txManager.recover(this.signal)) !== undefined);
   }
 
   /** A sender that reserves a nonce and stops there. */
@@ -152,8 +150,8 @@ describe("LeasedTxManager", () => {
     }
     leader = "nobody";
     await until(
+      "the lease is released",
       async () => !(await stores[0]!.leases.isHeld(ACCOUNT.chainId, "deliverer", 60_000)),
-      () => "it is still held",
     );
     expect([first.txManager.sending, second.txManager.sending]).to.deep.equal([undefined, undefined]);
   });
@@ -162,10 +160,7 @@ describe("LeasedTxManager", () => {
     const first = start("first");
     await first.sends();
     const second = start("second");
-    await until(
-      () => second.kinds().includes("standby"),
-      () => "the second one stands by for nobody",
-    );
+    await until("the second process stands by", () => second.kinds().includes("standby"));
     expect(await second.txManager.recover(second.signal)).to.equal(undefined);
     expect(await codeOf(second.txManager.submit(CALL, second.signal))).to.equal("SENDING_ELSEWHERE");
     expect(await whileSending(second.txManager, async () => "a step", second.signal)).to.equal(undefined);
@@ -228,10 +223,7 @@ describe("LeasedTxManager", () => {
       const term = (await remote.recover(first.signal)) as AbortSignal;
       const overruling = start("second", "deliverer", true);
       await overruling.sends();
-      await until(
-        () => first.kinds().includes("replaced"),
-        () => "it keeps the lease",
-      );
+      await until("the first process reports that it was replaced", () => first.kinds().includes("replaced"));
       await overruling.stop();
       await first.sends();
       expect(await codeOf(remote.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
@@ -251,17 +243,11 @@ describe("LeasedTxManager", () => {
     const first = start("first");
     await first.sends();
     first.leases.isLost = true;
-    await until(
-      () => first.kinds().includes("lease_failed"),
-      () => "it does not miss its store",
-    );
+    await until("the first process fails to renew its lease", () => first.kinds().includes("lease_failed"));
     // Reserved, but the answer was lost.
     await first.txManager.submit(CALL, first.signal);
     first.leases.isLost = false;
-    await until(
-      () => first.finished.includes("a"),
-      () => "it leaves it open",
-    );
+    await until("the first process finishes the transaction", () => first.finished.includes("a"));
     expect(first.kinds().filter((kind) => kind === "sending")).to.have.length(2);
   });
 
@@ -269,10 +255,7 @@ describe("LeasedTxManager", () => {
     const first = start("first", "deliverer");
     await first.sends();
     const second = start("second", "challenger");
-    await until(
-      () => second.events.length > 0,
-      () => "it says nothing",
-    );
+    await until("the second process reports an event", () => second.events.length > 0);
     expect(second.events).to.deep.equal([{ kind: "other_roles", alert: true, roles: "deliverer", own: "challenger" }]);
   });
 });

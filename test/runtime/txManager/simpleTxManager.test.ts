@@ -13,6 +13,7 @@ import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { Store } from "../../../relayer/store/store";
 import { pruneAfterWindow } from "../../support/store/pruning";
+import { until } from "../../support/until";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -76,14 +77,6 @@ describe("SimpleTxManager", () => {
 
   const executed = () => executedOn(node, wallet);
 
-  async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-    const deadline = Date.now() + GIVE_UP_MS;
-    while (!(await condition())) {
-      if (Date.now() > deadline) expect.fail("the condition never held");
-      await delay(20);
-    }
-  }
-
   it("sends and reports what was mined", async () => {
     const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
@@ -111,7 +104,7 @@ describe("SimpleTxManager", () => {
       signer.isDown = true;
       const outcome = txManager({ signer: signer.key }).submit(request("a"), signal);
       // This is longer than it takes to give up a transaction that the pools reject.
-      await until(() => signer.requests > 3);
+      await until("the signer has been asked four times", () => signer.requests > 3);
       expect(await store.find(idOf("a"))).to.include({ status: "reserved", nonce: 0n });
       signer.isDown = false;
       expect((await outcome).succeeded).to.equal(true);
@@ -122,7 +115,7 @@ describe("SimpleTxManager", () => {
       const [release, stop] = [signer.hold(), new AbortController()];
       const impatient = txManager({ signer: new RemoteKey({ ...signer.source, timeoutMs: 100 }) });
       const first = impatient.submit(request("a"), stop.signal).catch(() => undefined);
-      await until(() => signer.requests > 0 && kinds().includes("rejected"));
+      await until("the signer's failure is reported", () => signer.requests > 0 && kinds().includes("rejected"));
       stop.abort();
       await first;
       release();
@@ -141,9 +134,9 @@ describe("SimpleTxManager", () => {
       };
       const one = txManager({ signer: signer.key, observe });
       const first = one.submit(request("a"), signal);
-      await until(() => signer.requests === 2);
+      await until("the signer has been asked twice", () => signer.requests === 2);
       const second = one.submit(request("b"), signal);
-      await until(() => signer.requests === 3);
+      await until("the signer has been asked three times", () => signer.requests === 3);
       await node.rpc("evm_mine", []);
       await node.rpc("evm_setAutomine", [true]);
       expect((await first).succeeded).to.equal(true);
@@ -159,9 +152,9 @@ describe("SimpleTxManager", () => {
       const observe = ({ kind }: TxManagerEvent): void => void (signer.isDown ||= kind === "sent");
       const outcome = txManager({ signer: signer.key, maxBumps: 1, observe }).submit(request("a"), signal);
       outcome.catch(() => undefined);
-      await until(() => signer.requests > 3);
+      await until("the signer has been asked four times", () => signer.requests > 3);
       signer.isDown = false;
-      await until(async () => (await attemptsOf("a")).length > 1);
+      await until("a replacement is stored", async () => (await attemptsOf("a")).length > 1);
       expect((await attemptsOf("a"))[1]).to.include({ kind: "call" });
       await node.rpc("evm_mine", []);
       await node.rpc("evm_setAutomine", [true]);
@@ -193,6 +186,7 @@ describe("SimpleTxManager", () => {
     const one = txManager({ stuckMs: GIVE_UP_MS });
     const outcomes = Promise.all(keys.map((key) => one.submit(request(key), signal)));
     await until(
+      "all 50 transactions are pending",
       async () => Number(await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === 50,
     );
     await node.rpc("evm_mine");
@@ -204,7 +198,7 @@ describe("SimpleTxManager", () => {
   it("replaces a stuck transaction by one that pays at least 12.5 % more", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const outcome = txManager({ maxBumps: 100 }).submit(request("a"), signal);
-    await until(() => events.some(({ kind }) => kind === "bumped"));
+    await until("the fee is bumped", () => events.some(({ kind }) => kind === "bumped"));
     await node.rpc("evm_mine");
     const row = await store.find(idOf("a"));
     const [first, second] = row?.attempts ?? [];
@@ -218,7 +212,7 @@ describe("SimpleTxManager", () => {
     const one = txManager({ maxBumps: 1 });
     const given = one.submit(request("a"), signal).catch((error: unknown) => error);
     // The event comes before the transaction is sent: until the node has it, the replaced one would be mined.
-    await until(async () => {
+    await until("the node has the no-op replacement", async () => {
       const noop = events.find(({ kind }) => kind === "given_up");
       return noop !== undefined && "hash" in noop && (await node.rpc("eth_getTransactionByHash", [noop.hash])) !== null;
     });
@@ -238,7 +232,7 @@ describe("SimpleTxManager", () => {
     await node.rpc("evm_setAutomine", [false]);
     const maxGasPrice = 5n * GWEI;
     const result = txManager({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
-    await until(() => events.some(({ kind }) => kind === "stuck"));
+    await until("the transaction is reported as stuck", () => events.some(({ kind }) => kind === "stuck"));
     const row = await store.find(idOf("a"));
     expect(row?.attempts.every(({ maxFeePerGas }) => maxFeePerGas <= maxGasPrice)).to.equal(true);
     await node.rpc("evm_mine");
@@ -249,7 +243,7 @@ describe("SimpleTxManager", () => {
     const before = endpoint.count("eth_sendRawTransaction");
     endpoint.set({ kind: "swallowTransactions" });
     const outcome = txManager().submit(request("a"), signal);
-    await until(() => endpoint.count("eth_sendRawTransaction") > before);
+    await until("the transaction is broadcast", () => endpoint.count("eth_sendRawTransaction") > before);
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
     expect(await executed()).to.have.length(1);
@@ -258,7 +252,7 @@ describe("SimpleTxManager", () => {
   it("takes a new nonce, and alerts, where somebody else used the account's", async () => {
     endpoint.set({ kind: "swallowTransactions" });
     const outcome = txManager().submit(request("a"), signal);
-    await until(() => events.some(({ kind }) => kind === "sent"));
+    await until("the transaction is sent", () => events.some(({ kind }) => kind === "sent"));
     const foreign = await wallet.signTransaction({
       chainId: CHAIN_ID,
       nonce: 0,
@@ -287,12 +281,14 @@ describe("SimpleTxManager", () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 1n);
     endpoint.set({ kind: "swallowTransactions" });
     const later = txManager().submit(request("later"), signal);
-    await until(() => events.some((event) => event.kind === "sent" && event.nonce === 0n));
+    await until("a transaction with nonce 0 is sent", () =>
+      events.some((event) => event.kind === "sent" && event.nonce === 0n),
+    );
     const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
     await node.rpc("eth_sendRawTransaction", [await wallet.signTransaction(before)]);
     const filler = async (): Promise<string | undefined> =>
       (await store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "gap:0" }))?.status;
-    await until(async () => (await filler()) === "abandoned");
+    await until("the gap's filler is abandoned", async () => (await filler()) === "abandoned");
     endpoint.set();
     expect((await later).succeeded).to.equal(true);
     expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
@@ -401,7 +397,7 @@ describe("SimpleTxManager", () => {
     await store.reserve({ ...idOf("far"), ...request("far"), createdAt: 0 }, 5_000n);
     const stop = new AbortController();
     const recovered = txManager().recover(stop.signal);
-    await until(() => kinds().includes("gap_stays"));
+    await until("the remaining gap is reported", () => kinds().includes("gap_stays"));
     expect(events.find(({ kind }) => kind === "gap_stays")).to.include({ alert: true, nonce: 0n });
     expect(kinds()).not.to.include("moved");
     stop.abort(new Error("seen"));
@@ -420,11 +416,14 @@ describe("SimpleTxManager", () => {
   it("says both prices where pools ask for more than is allowed, and pays for nothing meanwhile", async () => {
     endpoint.set({ kind: "minTip", tip: 500n * GWEI });
     const waiting = txManager().submit(request("a"), signal);
-    await until(() => kinds().includes("underpriced"));
+    await until("the transaction is reported as underpriced", () => kinds().includes("underpriced"));
     const alert = events.find((event) => event.kind === "underpriced");
     const offered = (await store.find(idOf("a")))?.attempts.at(-1)?.maxFeePerGas;
     expect(alert).to.include({ alert: true, asked: 500n * GWEI, offered });
-    await until(() => events.filter(({ kind }) => kind === "rejected").length > 6);
+    await until(
+      "the transaction has been rejected seven times",
+      () => events.filter(({ kind }) => kind === "rejected").length > 6,
+    );
     endpoint.set();
     expect((await waiting).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
@@ -454,7 +453,10 @@ describe("SimpleTxManager", () => {
       endpoint.set(status === undefined ? rejection : { ...rejection, status });
       const outcome = txManager().submit(request("a"), signal);
       // For several times as long as a finally rejected transaction is kept.
-      await until(() => events.filter(({ kind }) => kind === "rejected").length > 8);
+      await until(
+        "the transaction has been rejected nine times",
+        () => events.filter(({ kind }) => kind === "rejected").length > 8,
+      );
       endpoint.set();
       expect((await outcome).succeeded).to.equal(true);
       expect((await store.find(idOf("a")))?.attempts).to.have.length(1);
@@ -467,7 +469,7 @@ describe("SimpleTxManager", () => {
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
     const one = txManager();
     const rejected = one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
-    await until(() => kinds().includes("rejected"));
+    await until("the transaction is rejected", () => kinds().includes("rejected"));
     const other = "0x00000000000000000000000000000000000000aa";
     expect((await one.submit({ ...request("urgent"), to: other }, signal)).succeeded).to.equal(true);
     expect(await rejected)
@@ -495,7 +497,10 @@ describe("SimpleTxManager", () => {
       endpoint.set(...missing.map((method) => ({ kind: "says", method, result: null }) as const));
       const outcome = txManager().submit(request(`${missing.length} missing`), signal);
       const before = endpoint.count("eth_getTransactionReceipt");
-      await until(() => endpoint.count("eth_getTransactionReceipt") > before + 50);
+      await until(
+        "the receipt has been requested 50 more times",
+        () => endpoint.count("eth_getTransactionReceipt") > before + 50,
+      );
       endpoint.set();
       expect((await outcome).succeeded).to.equal(true);
     }
@@ -510,11 +515,17 @@ describe("SimpleTxManager", () => {
     const clock = { ...QUICK.clock, monotonic: () => elapsed };
     const fees = { maxGasPrice: 1_000n * GWEI };
     const outcome = txManager({ clock, fees, stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
-    const requests = (method: string, count: number): Promise<void> => {
+    const requests = (method: string, count: number) => {
       const before = endpoint.count(method);
-      return until(() => endpoint.count(method) >= before + count || kinds().includes("displaced"));
+      return until(
+        `${method} is called ${count} more times or the transaction is displaced`,
+        () => endpoint.count(method) >= before + count || kinds().includes("displaced"),
+      );
     };
-    await until(async () => Number(await node.rpc("eth_getTransactionCount", [wallet.address, "pending"])) === 1);
+    await until(
+      "the transaction is pending",
+      async () => Number(await node.rpc("eth_getTransactionCount", [wallet.address, "pending"])) === 1,
+    );
     endpoint.set({ kind: "wrongNonce", ahead: 7 });
     await requests("eth_getTransactionReceipt", 2);
     endpoint.set();
@@ -541,9 +552,9 @@ describe("SimpleTxManager", () => {
     const clock = { ...QUICK.clock, now: () => Date.now() - setBack };
     const fees = { maxGasPrice: 1_000n * GWEI };
     const outcome = txManager({ clock, fees }).submit(request("a"), signal);
-    await until(() => kinds().includes("sent"));
+    await until("the transaction is sent", () => kinds().includes("sent"));
     setBack = 3_600_000;
-    await until(() => kinds().includes("bumped"));
+    await until("the fee is bumped", () => kinds().includes("bumped"));
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
   });

@@ -5,7 +5,8 @@ import { memoryTransports } from "../../support/games/memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
 import { CountdownRules, SimultaneousRules, heapOf, take } from "../../support/games/countdown";
-import { channelOf, clientsOf, join, sendingBy, table, until, type Party } from "../../support/games/channelPlayers";
+import { channelOf, clientsOf, join, sendingBy, table, type Party } from "../../support/games/channelPlayers";
+import { until } from "../../support/until";
 
 const TERMS = { stake: 100n, setup: "0x05" };
 /** Terms of a round in which anyone may move, so that the first participant proposes. */
@@ -69,14 +70,20 @@ describe("ChannelClient: consent", () => {
       const [own, other] = host === 0 ? clientsOf(parties) : clientsOf([...parties].reverse());
       const given = new AbortController();
       const begun = failureOf(own.begin(TERMS, given.signal));
-      await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "invited") === true);
+      await until(
+        "the guest is invited",
+        () => parties[1 - host]?.events.some(({ kind }) => kind === "invited") === true,
+      );
       given.abort();
       expect(await begun).to.deep.equal(["PEER_TIMEOUT", false]);
-      await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "declined") === true);
+      await until(
+        "the guest reports the declined invitation",
+        () => parties[1 - host]?.events.some(({ kind }) => kind === "declined") === true,
+      );
       agree(true);
       // Another round begins in its place, so nothing of the first one is under way any more.
       const begins = other.begin({ ...TERMS, stake: 1n });
-      await until(() => parties[host]?.events.some(({ kind }) => kind === "invited") === true);
+      await until("the host is invited", () => parties[host]?.events.some(({ kind }) => kind === "invited") === true);
       agree(true);
       await begins;
       expect([other.state.version, other.state.stake]).to.deep.equal([1n, 1n]);
@@ -91,13 +98,13 @@ describe("ChannelClient: consent", () => {
     const isInvited = (times: number) => (): boolean =>
       parties[0]?.events.filter(({ kind }) => kind === "invited").length === times;
     expect(await failureOf(one.begin(TERMS))).to.deep.equal(["TERMS_DECLINED", undefined]);
-    await until(isInvited(1));
+    await until("the first invitation arrives", isInvited(1));
     agree(true);
     const begun = failureOf(one.begin({ ...TERMS, stake: 1n }));
-    await until(isInvited(2));
+    await until("the second invitation arrives", isInvited(2));
     agree(true);
     expect(await begun).to.equal("done");
-    await until(() => zero.state.stake === 1n);
+    await until("the round with the lower stake begins", () => zero.state.stake === 1n);
   });
 
   it("says that a step may still come to be which it has signed, and then it may", async () => {
@@ -105,11 +112,11 @@ describe("ChannelClient: consent", () => {
     const [one, two] = clientsOf(parties);
     const given = new AbortController();
     const begun = failureOf(one.begin(TERMS, given.signal));
-    await until(() => two.state.version === 1n);
+    await until("the third player is at version 1", () => two.state.version === 1n);
     given.abort();
     expect(await begun).to.deep.equal(["PEER_TIMEOUT", true]);
     release();
-    await until(() => one.state.version === 1n);
+    await until("the second player is at version 1", () => one.state.version === 1n);
   });
 
   it("plays no move that was given up, and the others play on", async () => {
@@ -117,14 +124,17 @@ describe("ChannelClient: consent", () => {
     const { parties, release } = await holding("request");
     const [one, two] = clientsOf(parties);
     await one.begin(FREE);
-    await until(() => two.state.version === 1n);
+    await until("the third player is at version 1", () => two.state.version === 1n);
     const given = new AbortController();
     const moved = failureOf(two.play(take(3), given.signal));
     await new Promise((resolve) => setImmediate(resolve));
     given.abort();
     expect(await moved).to.deep.equal(["PEER_TIMEOUT", false]);
     release();
-    await until(() => one.state.version === 3n && two.state.version === 3n);
+    await until(
+      "the second and third players are at version 3",
+      () => one.state.version === 3n && two.state.version === 3n,
+    );
     expect(heapOf(one.state.gameState)).to.equal(5);
     await two.play(take(1));
     await one.play(take(2));
@@ -142,7 +152,7 @@ describe("ChannelClient: consent", () => {
       await one.begin(FREE);
       hold("propose");
       const first = one.play(take(1));
-      await until(() => held.length > 0);
+      await until("a message is held back", () => held.length > 0);
       const given = new AbortController();
       const moved = failureOf(two.play(take(3), given.signal));
       await new Promise((resolve) => setImmediate(resolve));
@@ -150,7 +160,7 @@ describe("ChannelClient: consent", () => {
       expect(await moved).to.deep.equal(["PEER_TIMEOUT", false]);
       hold("signed|propose");
       held.shift()?.();
-      await until(() => two.state.version === 2n);
+      await until("the third player is at version 2", () => two.state.version === 2n);
       const second = two.play(take(2));
       await new Promise((resolve) => setImmediate(resolve));
       release();
@@ -173,7 +183,7 @@ describe("ChannelClient: consent", () => {
     const { parties, held, release } = await holding("propose", () => ({ acceptanceMs: ACCEPTANCE_MS, acceptTerms }));
     const [one, two] = clientsOf(parties);
     const begun = failureOf(one.begin(TERMS));
-    await until(() => held.length > 0);
+    await until("a message is held back", () => held.length > 0);
     isWilling = false;
     await new Promise((resolve) => setTimeout(resolve, ACCEPTANCE_MS + 1));
     release();

@@ -7,8 +7,9 @@ import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi, type LeafNamed, type Submitted } from "../../../sdk/layer2/sequencerApi";
 import { codeOf } from "../../support/failures";
 import { NEVER } from "../../support/layer2/ledger";
-import { accountOf, balanceOf, now, player, until } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf, now, player } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { until } from "../../support/until";
 
 const [FUNDS, STAKE, ID] = [10_000n, 100n, 7n << 128n];
 const [MINE, BNB] = [balanceOf(0), { index: balanceOf(0), asset: 0 }];
@@ -50,7 +51,7 @@ describe("L2Account, with a sequencer that denies what it has taken", () => {
       ] as const) {
         chain.enqueue({ kind, to: player(number).address, account: accountOf(number), id: ID, amount: 50n });
       }
-      await until(async () => (await honest.items()).leaves.length === 2);
+      await until("the account has both items", async () => (await honest.items()).leaves.length === 2);
       const [item, allowance] = (await honest.items()).leaves as [LeafNamed<"Item">, LeafNamed<"Allowance">];
       const [bobs] = (await bob.items()).leaves as [LeafNamed<"Item">];
       const [market] = (await api.marketsOf(ID)) as [LeafNamed<"Market">];

@@ -3,18 +3,17 @@ import { expect } from "chai";
 import { Wallet, parseEther, type HDNodeWallet, type Signer } from "ethers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
-import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
 import type { Exit } from "../../../sdk/layer2/exit";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import { until } from "../../support/layer2/sequencer";
 import { Layer2 } from "../../../sdk/layer2/layer2";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
+import { until } from "../../support/until";
 import { running } from "../../tasks/support";
 
 const WAIT = AbortSignal.timeout(240_000);
@@ -96,7 +95,10 @@ describe("Layer2, with the contracts and a sequencer", () => {
     const { exit: other } = await account.withdraw(balance, 1n);
     const { exit } = await account.withdraw(balance, 500n);
     await passWindow(exit);
-    await until(async () => (await layer2.sequencer.proof(exit.index, "final")) !== undefined);
+    await until(
+      "the withdrawal is final",
+      async () => (await layer2.sequencer.proof(exit.index, "final")) !== undefined,
+    );
     const had = await ethers.provider.getBalance(alice.address);
 
     const deceived = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
@@ -195,7 +197,10 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(rejected).to.have.property("code", "NOT_A_SIGNER");
     const { queue } = (await layer2.sequencer.info()).pending;
     await layer2.contracts.forceSigned(payer, await offline.signMove(seen, 0, Uint8Array.of(4)));
-    await until(async () => (await layer2.sequencer.info()).pending.queue > queue);
+    await until(
+      "the sequencer consumes the queue entry",
+      async () => (await layer2.sequencer.info()).pending.queue > queue,
+    );
     expect(await layer2.sequencer.session(session)).to.include({ state: "0x000010" });
   });
 
@@ -206,16 +211,12 @@ describe("Layer2, with the contracts and a sequencer", () => {
   }
 
   async function nextExit(): Promise<Exit> {
-    for (;;) {
-      const [exit] = await layer2.unpaid(alice.address);
-      if (exit !== undefined) return exit;
-      await pause(50, WAIT);
-    }
+    return until("Alice has an unpaid withdrawal", async () => (await layer2.unpaid(alice.address))[0]);
   }
 
   /** Moves the clocks past the challenge window of the batch that has the withdrawal. */
   async function passWindow({ index }: Exit): Promise<void> {
-    while ((await layer2.sequencer.proof(index, "posted")) === undefined) await pause(50, WAIT);
+    await until("the withdrawal is posted", () => layer2.sequencer.proof(index, "posted"));
     await local.wait((await deployment.rollup?.rollup.CHALLENGE_SECONDS()) ?? 0n);
   }
 });

@@ -11,7 +11,8 @@ import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
 import { codeOf } from "../../support/failures";
 import { NEVER, OPEN_TABLE } from "../../support/layer2/ledger";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
-import { accountOf, balanceOf, now, player, until } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf, now, player } from "../../support/layer2/sequencer";
+import { until } from "../../support/until";
 
 const TERMS = {
   stake: 100n,
@@ -38,7 +39,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       for (const kind of ["ItemDeposit", "Allow"] as const) {
         chain.enqueue({ kind, to: player(0).address, account: accountOf(0), id: ID, amount: 5n });
       }
-      await until(async () => (await alice.items()).leaves.length === 2);
+      await until("Alice has both items", async () => (await alice.items()).leaves.length === 2);
       const [item, allowance] = (await alice.items()).leaves as [LeafNamed<"Item">, LeafNamed<"Allowance">];
       const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, item });
       const [receiver, stranger] = [walletOf(1).address, walletOf(2).address];
@@ -103,7 +104,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         await bob.joinSession(second, balanceOf(1), NEVER);
         expect(await codeOf(bob.play(first, 1, Uint8Array.of(1)))).to.equal("TERMS_CHANGED");
         await bob.play(second, 1, Uint8Array.of(1));
-        await until(() => chain.latest.batch.number >= batch);
+        await until("the batch is posted", () => chain.latest.batch.number >= batch);
         const bodies = chain.batches[Number(batch)]?.sealed?.segments.map(({ body }) => hexlify(body));
         expect(bodies?.join()).to.contain(hexlify(placedAt(first.index, signed)).slice(2));
       },
@@ -138,20 +139,23 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       const { deadline } = (await api.session(session))!;
       const startBy = deadline + 9_000n;
       const { session: stale, batch } = await bob.openSession(balanceOf(1), { ...TERMS, game, startBy });
-      await until(() => chain.latest.batch.number >= batch);
+      await until("the session's batch is posted", () => chain.latest.batch.number >= batch);
       chain.halt = { from: deadline - 1_000n, to: deadline + 9_000n, before: 0n };
       chain.ahead = 12_000n;
-      await until(async () => (await api.session(session))?.deadline === deadline + 10_000n);
+      await until(
+        "the deadline is extended by the outage",
+        async () => (await api.session(session))?.deadline === deadline + 10_000n,
+      );
       // The refund shows that the sequencer serves again, in time for the deadline.
       chain.ahead = 12_602n;
-      await until(async () => (await api.session(stale)) === undefined);
+      await until("the stale session is removed", async () => (await api.session(stale)) === undefined);
       // An open batch would be too old after the jump, and its recovery is an outage.
-      await until(async () => {
+      await until("all batches are sealed and posted", async () => {
         const { pending, posted } = await api.info();
         return pending.time === undefined && posted === pending.batch - 1n;
       });
       chain.ahead = 13_602n;
-      await until(async () => (await api.finished(session)) !== undefined);
+      await until("the session is finished", async () => (await api.finished(session)) !== undefined);
       expect(await bob.balance(0)).to.include({ amount: FUNDS + 100n });
     }));
 });

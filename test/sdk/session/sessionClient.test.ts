@@ -7,6 +7,7 @@ import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SessionClient, type SessionSettings, type SessionView } from "../../../sdk/session/sessionClient";
 import { deployGames } from "../../support/contracts/gamesFixture";
 import { failureOf } from "../../support/failures";
+import { until } from "../../support/until";
 import { browserProvider } from "../chainSupport";
 
 const STAKE = 1_000n;
@@ -168,18 +169,14 @@ describe("SessionClient", () => {
     const { sessions, players } = it;
     const sessionId = await running(it);
     const seen: SessionView[] = [];
-    let told = (): void => undefined;
     const options = {
       everyMs: 1,
       signal: new AbortController().signal,
-      onChange: (session: SessionView) => {
-        seen.push(session);
-        told();
-      },
+      onChange: (session: SessionView) => void seen.push(session),
     };
     const followed = sessions.follow(sessionId, options);
     for (const [turn, move] of FIRST_WINS.entries()) {
-      while (seen.length <= turn) await new Promise<void>((resolve) => (told = resolve));
+      await until(`the follower has seen turn ${turn}`, () => seen.length > turn);
       await sessions.play(players[turn % 2] as JsonRpcSigner, sessionId, move);
     }
     await followed;

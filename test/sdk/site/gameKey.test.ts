@@ -8,8 +8,9 @@ import type { GameTerms } from "../../../sdk/layer2/terms";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { keyOwner } from "../../../sdk/site/playerAccount";
 import { failureOf } from "../../support/failures";
-import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { until } from "../../support/until";
 
 const STAKE = 10n ** 17n;
 const FUNDS = 100n * STAKE;
@@ -26,7 +27,7 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
     rakeBps: 0,
     callGas: 1_000_000,
   } as never);
-  await until(async () => (await api.games()).length === 2);
+  await until("both games are listed", async () => (await api.games()).length === 2);
   const [games, { address, privateKey }] = [await api.games(), walletOf(0)];
   const grant = (key: { readonly address: string }, gameId: number, budget = 3n * STAKE) =>
     grantGameKey(

@@ -11,9 +11,9 @@ import { apiOf } from "../../../sdk/site/siteL2";
 import { Table, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
-import { until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf } from "../../support/scenes/layer2Scene";
 import { signTextAs, withSeats, type SeatScene } from "../../support/scenes/seatScene";
+import { until } from "../../support/until";
 
 const noSockets = (): never => {
   throw new TypeError("WebSocket is not a constructor");
@@ -60,14 +60,14 @@ class Players {
   async play(...cells: readonly number[]): Promise<void> {
     for (const [at, cell] of cells.entries()) {
       const table = this.tables[at % 2]!;
-      await until(() => table.view.due.includes(at % 2) && !table.view.isSending);
+      await until("the player can move", () => table.view.due.includes(at % 2) && !table.view.isSending);
       expect(await table.play({ move: toBeHex(cell) })).to.equal(undefined);
     }
   }
 
   async finish(): Promise<void> {
     await this.play(0, 4, 1, 8, 2);
-    await until(() => this.tables.every(({ view }) => view.isPaid));
+    await until("both tables show the payout", () => this.tables.every(({ view }) => view.isPaid));
   }
 
   /** Stands for a request that gets no response until the players leave. */
@@ -101,7 +101,7 @@ describe("A table in the seat lane", () => {
       const hangs = (): Promise<never> => players.hang();
       let posted = (): Promise<undefined> => Promise.resolve(undefined);
       await players.sit({ forcing: { ask: hangs, afterMs: 0, posted: () => posted(), witness: hangs } });
-      await until(() => players.subscribed === 2);
+      await until("both players are subscribed", () => players.subscribed === 2);
       posted = hangs;
       players.fetcher = (url, init) => (hasToken(url) ? fetch(url, init) : hangs());
       for (const table of players.tables) table.compare();
@@ -113,7 +113,7 @@ describe("A table in the seat lane", () => {
     "plays to the result over its open socket while new connections are blocked",
     withPlayers(async (players) => {
       await players.sit();
-      await until(() => players.subscribed === 2);
+      await until("both players are subscribed", () => players.subscribed === 2);
       [players.fetcher, players.connect] = [() => Promise.reject(new TypeError("blocked")), noSockets];
       for (const table of players.tables) table.poll();
       await players.finish();
@@ -125,7 +125,7 @@ describe("A table in the seat lane", () => {
     withPlayers(async (players) => {
       [players.connect, players.seats.aheadMs] = [noSockets, 3_600_000];
       await players.sit();
-      await until(() => players.stored === 2);
+      await until("both seat tokens are stored", () => players.stored === 2);
       await players.leave();
       const others: string[] = [];
       players.fetcher = (url, init) => {
@@ -134,7 +134,10 @@ describe("A table in the seat lane", () => {
       };
       await players.sit();
       await players.play(0, 4);
-      await until(() => players.tables[0]!.view.session?.players[1]?.nonce === 1n);
+      await until(
+        "the first player sees the opponent's move",
+        () => players.tables[0]!.view.session?.players[1]?.nonce === 1n,
+      );
       expect(others).to.deep.equal([]);
     }),
   );
@@ -157,7 +160,7 @@ describe("A table in the seat lane", () => {
       players.connect = noSockets;
       players.fetcher = async (url, init) => (hasToken(url) ? Response.json({}, { status: 429 }) : fetch(url, init));
       await players.sit();
-      await until(() => players.stored === 2);
+      await until("both seat tokens are stored", () => players.stored === 2);
       await players.play(0, 4);
     }),
   );

@@ -13,8 +13,9 @@ import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
 import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
-import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { until } from "../../support/until";
 
 const FUNDS = 1_000n;
 const STAKE = 100n;
@@ -63,7 +64,7 @@ class Game {
       closed.abort();
       await following;
     });
-    await until(() => table.view.position !== undefined);
+    await until("the table has a position", () => table.view.position !== undefined);
     return table;
   }
 
@@ -131,7 +132,7 @@ describe("A seat at a table", () => {
         expect(await table.play({ move })).to.equal("MALFORMED");
       expect(await store.get(`table:${game.session.opening}:${accountOf(0)}`)).to.equal(undefined);
       expect(await table.play({ move: zeros(255) })).to.equal(undefined);
-      await until(() => markAt(table, 0) === 0);
+      await until("cell 0 is marked", () => markAt(table, 0) === 0);
     }),
   );
 
@@ -144,7 +145,7 @@ describe("A seat at a table", () => {
       await store.put(`table:${game.session.opening}:${accountOf(0)}`, JSON.stringify(stuck));
       const table = await game.open({}, { rules: await lenientRules(), store });
       expect(await table.play({ move: "0x04" })).to.equal(undefined);
-      await until(() => markAt(table, 4) === 0);
+      await until("cell 4 is marked", () => markAt(table, 4) === 0);
       expect(table.view.position?.note).to.equal(null);
     }),
   );
@@ -165,7 +166,7 @@ describe("A seat at a table", () => {
         undefined,
         "BUSY",
       ]);
-      await until(() => markAt(table, 0) === 0);
+      await until("cell 0 is marked", () => markAt(table, 0) === 0);
       expect(table.view.session?.state).to.equal("0x000001");
     }),
   );
@@ -176,10 +177,10 @@ describe("A seat at a table", () => {
       const table = await game.open();
       const nonce = table.view.position?.nonce as number;
       await table.play({ move: "0x00", nonce });
-      await until(() => markAt(table, 0) === 0);
+      await until("cell 0 is marked", () => markAt(table, 0) === 0);
       await game.mark(1, 1);
       table.poll();
-      await until(() => markAt(table, 1) === 1);
+      await until("the opponent's mark is in cell 1", () => markAt(table, 1) === 1);
       expect(await table.play({ move: "0x02", nonce })).to.equal("BUSY");
       expect(await table.play({ move: "0x02", nonce: table.view.position?.nonce as number })).to.equal(undefined);
     }),
@@ -196,7 +197,7 @@ describe("A seat at a table", () => {
       };
       await table.play({ move: "0x04" });
       expect(table.view.position).to.include({ state: "0x000010", canPlay: false });
-      await until(() => !table.view.isSending);
+      await until("the move is no longer being sent", () => !table.view.isSending);
       expect([posts, markAt(table, 4)]).to.deep.equal([1, 0]);
     }),
   );
@@ -210,9 +211,9 @@ describe("A seat at a table", () => {
       await game.close();
       game.fetcher = fetch;
       const second = await game.open();
-      await until(() => markAt(second, 4) === 0);
+      await until("the second table shows the mark in cell 4", () => markAt(second, 4) === 0);
       await game.mark(1, 0);
-      await until(() => markAt(second, 0) === 1);
+      await until("the second table shows the opponent's mark", () => markAt(second, 0) === 1);
       await second.play({ move: "0x08" });
       expect(second.view.position?.note).to.equal("0x5ec7");
     }),
@@ -229,9 +230,12 @@ describe("A seat at a table", () => {
       const newer = await game.json();
       game.fetcher = unavailable;
       table.poll(newer);
-      await until(() => markAt(table, 0) === 1);
+      await until("the opponent's mark is in cell 0", () => markAt(table, 0) === 1);
       table.poll(older);
-      await until(() => table.view.unavailableSince !== undefined);
+      await until(
+        "the table reports that the sequencer is unavailable",
+        () => table.view.unavailableSince !== undefined,
+      );
       expect(markAt(table, 0)).to.equal(1);
     }),
   );
@@ -242,10 +246,13 @@ describe("A seat at a table", () => {
       const table = await game.open();
       game.fetcher = rejecting("RATE_LIMITED");
       await table.play({ move: "0x04" });
-      await until(() => table.view.delay !== undefined);
+      await until("the table reports a delay", () => table.view.delay !== undefined);
       expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, rejection: undefined });
       game.fetcher = fetch;
-      await until(() => markAt(table, 4) === 0 && table.view.delay === undefined);
+      await until(
+        "cell 4 is marked and the delay is over",
+        () => markAt(table, 4) === 0 && table.view.delay === undefined,
+      );
     }),
   );
 
@@ -255,12 +262,12 @@ describe("A seat at a table", () => {
       const table = await game.open({ afterMs: 0 });
       game.fetcher = unavailable;
       await table.play({ move: "0x04" });
-      await until(() => game.handed.length === 2);
+      await until("two moves are forced", () => game.handed.length === 2);
       expect([new Set(game.handed).size, table.view.forcing]).to.deep.equal([1, "accepted"]);
       await game.scene.api.submit([getBytes(game.handed[0] ?? "")]);
       game.fetcher = fetch;
       table.poll();
-      await until(() => markAt(table, 4) === 0);
+      await until("cell 4 is marked", () => markAt(table, 4) === 0);
       expect(table.view).to.include({ forcing: undefined, isSending: false });
     }),
   );
@@ -278,13 +285,13 @@ describe("A seat at a table", () => {
             ? Response.json(told, { status: lie === "no table" ? 404 : 200 })
             : fetch(url, init);
         const table = await game.open({ posted: () => game.post(), witness: () => game.post() });
-        await until(() => table.view.differs && markAt(table, 0) === 1);
+        await until("the table shows layer 1's differing position", () => table.view.differs && markAt(table, 0) === 1);
         await table.play({ move: "0x08" });
-        await until(() => game.handed.length > 0);
+        await until("the move is forced", () => game.handed.length > 0);
         await game.scene.api.submit([getBytes(game.handed[0] ?? "")]);
         game.fetcher = fetch;
         table.compare();
-        await until(() => !table.view.differs && markAt(table, 8) === 0);
+        await until("cell 8 is marked and the positions agree", () => !table.view.differs && markAt(table, 8) === 0);
       }),
     );
   }
@@ -305,7 +312,7 @@ describe("A seat at a table", () => {
           return fetch(url, init);
         };
         await table.play({ move: "0x08" });
-        await until(() => markAt(table, 8) === 0 || table.view.differs);
+        await until("cell 8 is marked or the positions differ", () => markAt(table, 8) === 0 || table.view.differs);
         expect([table.view.differs, game.handed]).to.deep.equal([false, []]);
       }),
     );
@@ -317,9 +324,9 @@ describe("A seat at a table", () => {
       const posted = async () => ({ ...(await game.post()), deadline: 2n ** 40n });
       const table = await game.open({ certifiedAbove: STAKE - 1n, posted, witness: () => game.post() });
       await table.play({ move: "0x04", reveals: true });
-      await until(() => table.view.awaitsCertificate);
+      await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       game.late = Number(table.view.session!.deadline - now()) - 300;
-      await until(() => markAt(table, 4) === 0);
+      await until("cell 4 is marked", () => markAt(table, 4) === 0);
     }),
   );
 
@@ -334,17 +341,23 @@ describe("A seat at a table", () => {
       });
       game.fetcher = rejecting("RULES_REJECTED");
       await table.play({ move: "0x04" });
-      await until(() => game.handed.length > 0);
+      await until("the move is forced", () => game.handed.length > 0);
       await game.scene.api.submit(
         game.handed
           .splice(0)
           .slice(0, 1)
           .map((signed) => getBytes(signed)),
       );
-      await until(() => markAt(table, 4) === 0 && table.view.rejection === undefined);
+      await until(
+        "cell 4 is marked without a rejection",
+        () => markAt(table, 4) === 0 && table.view.rejection === undefined,
+      );
       game.handed.length = 0;
       game.late = 700;
-      await until(() => table.view.differs && markAt(table, 4) === undefined && game.handed.length > 0);
+      await until(
+        "the move that layer 1 lacks is forced",
+        () => table.view.differs && markAt(table, 4) === undefined && game.handed.length > 0,
+      );
     }),
   );
 
@@ -361,15 +374,18 @@ describe("A seat at a table", () => {
             : fetch(url, init);
       const paid: boolean[] = [];
       const table = await game.open({ posted: async () => first }, { onView: ({ isPaid }) => void paid.push(isPaid) });
-      await until(() => table.view.isPaid);
+      await until("the table shows the payout", () => table.view.isPaid);
       // A page would end its wish for a rematch, if the payment came and went.
       paid.length = 0;
-      await until(() => paid.length > 0);
+      await until("the view is updated", () => paid.length > 0);
       expect(paid).not.to.include(false);
       game.late = 700;
-      await until(() => table.view.differs && table.view.phase === "playing");
+      await until(
+        "the table returns to layer 1's unfinished game",
+        () => table.view.differs && table.view.phase === "playing",
+      );
       await table.play({ move: "0x04" });
-      await until(() => game.handed.length > 0);
+      await until("the move is forced", () => game.handed.length > 0);
     }),
   );
 
@@ -394,15 +410,18 @@ describe("A seat at a table", () => {
           return url.includes("/sessions/") ? Response.json({}, { status: 404 }) : Response.json(ending);
         };
         await table.play({ move: "0x02" });
-        await until(() => table.view.isPaid);
+        await until("the table shows the payout", () => table.view.isPaid);
         expect(table.view).to.include({ phase: "over", isProvisional: true });
         game.fetcher = fetch;
-        await until(async () => (table.poll(), (await game.scene.api.finished(game.session)) !== undefined));
-        await until(() => table.view.isPaid);
+        await until(
+          "the session is finished",
+          async () => (table.poll(), (await game.scene.api.finished(game.session)) !== undefined),
+        );
+        await until("the table shows the payout", () => table.view.isPaid);
         expect(table.view.isProvisional).to.equal(true);
         posted.push(ending.state);
         table.compare();
-        await until(() => !table.view.isProvisional);
+        await until("the result is no longer provisional", () => !table.view.isProvisional);
         expect(table.view).to.include({ phase: "over", isPaid: true });
         await game.ended;
       }),
@@ -415,7 +434,7 @@ describe("A seat at a table", () => {
       await game.mark(0, 0, 4, 1, 8);
       const table = await game.open({ result: () => Promise.reject(new Error("not posted")) });
       await table.play({ move: "0x02" });
-      await until(() => table.view.isPaid);
+      await until("the table shows the payout", () => table.view.isPaid);
       game.fetcher = async () => Response.json({}, { status: 404 });
       table.poll();
       await game.ended;
@@ -429,9 +448,9 @@ describe("A seat at a table", () => {
       const table = await game.open();
       game.fetcher = rejecting("L1_UNAVAILABLE");
       await table.play({ move: "0x04" });
-      await until(() => table.view.delay === "L1_UNAVAILABLE");
+      await until("the table reports L1_UNAVAILABLE", () => table.view.delay === "L1_UNAVAILABLE");
       game.fetcher = fetch;
-      await until(() => markAt(table, 4) === 0);
+      await until("cell 4 is marked", () => markAt(table, 4) === 0);
     }),
   );
 
@@ -441,11 +460,11 @@ describe("A seat at a table", () => {
       let isCertified = false;
       const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post(() => isCertified) });
       await table.play({ move: "0x04", reveals: true });
-      await until(() => table.view.awaitsCertificate);
+      await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       expect((await game.scene.api.session(game.session))?.state).to.equal("0x000000");
       isCertified = true;
       table.compare();
-      await until(() => markAt(table, 4) === 0);
+      await until("cell 4 is marked", () => markAt(table, 4) === 0);
     }),
   );
 
@@ -462,7 +481,10 @@ describe("A seat at a table", () => {
       posted = async () => current;
       await table.play({ move: "0x04", reveals: true });
       setTimeout(respond, 200, current);
-      await until(() => table.view.awaitsCertificate || markAt(table, 4) === 0);
+      await until(
+        "the move awaits a certificate or is played",
+        () => table.view.awaitsCertificate || markAt(table, 4) === 0,
+      );
       expect([table.view.awaitsCertificate, (await game.post()).state]).to.deep.equal([true, "0x000000"]);
     }),
   );
@@ -476,11 +498,11 @@ describe("A seat at a table", () => {
         url.includes("/sessions/") ? Response.json({ ...told, ...lie }) : fetch(url, init);
       const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post() });
       await table.play({ move: "0x04", reveals: true });
-      await until(() => table.view.awaitsCertificate);
+      await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       lie = { players: told.players.map((seat) => ({ ...seat, owner: ZeroAddress, slot: 0 })) };
-      await until(() => table.view.isElsewhere);
+      await until("the table reports that the seat is held elsewhere", () => table.view.isElsewhere);
       game.late = 700;
-      await until(() => table.view.differs && !table.view.isElsewhere);
+      await until("the table shows layer 1's seats", () => table.view.differs && !table.view.isElsewhere);
     }),
   );
 
@@ -520,7 +542,7 @@ describe("A seat at a table", () => {
       const [table, spectator] = [await game.open(), await game.open({}, { player: undefined })];
       expect([table.view.canResign, await spectator.play({ move: "0x02" })]).to.deep.equal([true, "BUSY"]);
       await table.play({ move: "0x02" });
-      await until(() => table.view.isPaid && spectator.view.isPaid);
+      await until("the player and the spectator see the payout", () => table.view.isPaid && spectator.view.isPaid);
       expect(spectator.view.position).to.deep.include({ seat: null, shares: [10_000, 0] });
       expect(await (await game.scene.account(0)).balance(0)).to.include({ amount: FUNDS + STAKE });
     }),

@@ -4,6 +4,7 @@ import { SdkError } from "../../../sdk/errors";
 import { IndexedDbStore, type IndexedDb, type WebLocks } from "../../../sdk/store/indexedDbStore";
 import { take } from "../../support/games/countdown";
 import { channelOf, join, mesh } from "../../support/games/channelPlayers";
+import { until } from "../../support/until";
 
 const NAME = "cos-channels";
 /** Error of a browser whose storage is full. */
@@ -155,7 +156,7 @@ describe("IndexedDbStore", () => {
     client.sync();
     await client.ready();
     const moved = peer.client.play(take(2));
-    while (client.state.version < 3n) await new Promise((resolve) => setImmediate(resolve));
+    await until("the client is at version 3", () => client.state.version >= 3n);
     await moved;
     await client.play(take(1));
     expect(client.state.gameState).to.equal("0x00010201");

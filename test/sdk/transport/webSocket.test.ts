@@ -4,6 +4,7 @@ import { WebSocket } from "ws";
 import { connectPeer, servePeers, type PeerServer } from "../../../sdk/transport/webSocketServer";
 import { WebSocketTransport, keepConnected, type SocketLike } from "../../../sdk/transport/webSocketTransport";
 import type { Transport } from "../../../sdk/transport/transport";
+import { until } from "../../support/until";
 
 /** A text longer than the limit of a frame. */
 const OVERSIZED = "x".repeat(100_000);
@@ -15,21 +16,20 @@ const CLOSE = { abnormal: 1006, tooBig: 1009 } as const;
 class Ear {
   readonly texts: string[] = [];
   opened = 0;
-  private changed = (): void => undefined;
 
   constructor(transport: Transport) {
-    transport.onText((text) => {
-      this.texts.push(text);
-      this.changed();
-    });
+    transport.onText((text) => void this.texts.push(text));
     transport.onOpen(() => {
       this.opened += 1;
-      this.changed();
     });
   }
 
-  async until(isMet: (ear: this) => boolean): Promise<void> {
-    while (!isMet(this)) await new Promise<void>((resolve) => (this.changed = resolve));
+  async untilOpened(count: number): Promise<void> {
+    await until(`connection ${count} is open`, () => this.opened >= count);
+  }
+
+  async untilReceived(count: number): Promise<void> {
+    await until(`text ${count} arrives`, () => this.texts.length >= count);
   }
 }
 
@@ -87,28 +87,28 @@ describe("WebSocketTransport", () => {
   it("carries texts both ways, whole and in order", async () => {
     const client = connect("/alice");
     const [here, there] = [new Ear(client), new Ear(alice)];
-    await Promise.all([here.until(({ opened }) => opened === 1), there.until(({ opened }) => opened === 1)]);
+    await Promise.all([here.untilOpened(1), there.untilOpened(1)]);
     for (const text of TEXTS) {
       client.send(text);
       alice.send(`${text} back`);
     }
-    await Promise.all([here, there].map((ear) => ear.until(({ texts }) => texts.length === TEXTS.length)));
+    await Promise.all([here, there].map((ear) => ear.untilReceived(TEXTS.length)));
     expect(there.texts).to.deep.equal(TEXTS);
     expect(here.texts).to.deep.equal(TEXTS.map((text) => `${text} back`));
   });
 
   it("keeps peers apart by their paths", async () => {
     const [one, two] = [new Ear(connect("/alice")), new Ear(connect("/bob"))];
-    await Promise.all([one, two].map((ear) => ear.until(({ opened }) => opened === 1)));
+    await Promise.all([one, two].map((ear) => ear.untilOpened(1)));
     alice.send("for alice");
     bob.send("for bob");
-    await Promise.all([one, two].map((ear) => ear.until(({ texts }) => texts.length === 1)));
+    await Promise.all([one, two].map((ear) => ear.untilReceived(1)));
     expect([one.texts, two.texts]).to.deep.equal([["for alice"], ["for bob"]]);
   });
 
   it("keeps what comes before there is a listener, and no more of it than 64 texts", async () => {
     const client = new Ear(connect("/alice"));
-    await client.until(({ opened }) => opened === 1);
+    await client.untilOpened(1);
     const socket = await raw("/bob");
     for (let sent = 0; sent < 100; sent++) socket.send(`${sent}`);
     socket.close();
@@ -120,9 +120,9 @@ describe("WebSocketTransport", () => {
   it("drops what is sent while there is no connection", async () => {
     alice.send("into the void");
     const ear = new Ear(connect("/alice"));
-    await ear.until(({ opened }) => opened === 1);
+    await ear.untilOpened(1);
     alice.send("heard");
-    await ear.until(({ texts }) => texts.length > 0);
+    await ear.untilReceived(1);
     expect(ear.texts).to.deep.equal(["heard"]);
   });
 
@@ -133,9 +133,9 @@ describe("WebSocketTransport", () => {
     const [here, there] = [new Ear(client), new Ear(alice)];
     for (const opened of [1, 2]) {
       server = await servePeers(peers(), { port });
-      await Promise.all([here, there].map((ear) => ear.until((each) => each.opened === opened)));
+      await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
       client.send(`connection ${opened}`);
-      await there.until(({ texts }) => texts.length === opened);
+      await there.untilReceived(opened);
       await server.close();
     }
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
@@ -166,9 +166,9 @@ describe("WebSocketTransport", () => {
     );
     const [here, there] = [new Ear(client), new Ear(alice)];
     for (const opened of [1, 2]) {
-      await Promise.all([here, there].map((ear) => ear.until((each) => each.opened === opened)));
+      await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
       client.send(`connection ${opened}`);
-      await there.until(({ texts }) => texts.length === opened);
+      await there.untilReceived(opened);
       deaths[opened - 1]?.();
     }
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
@@ -186,9 +186,9 @@ describe("WebSocketTransport", () => {
     const client = connect("/alice");
     const [here, there] = [new Ear(client), new Ear(alice)];
     for (const opened of [1, 2]) {
-      await Promise.all([here, there].map((ear) => ear.until((each) => each.opened === opened)));
+      await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
       client.send(`connection ${opened}`);
-      await there.until(({ texts }) => texts.length === opened);
+      await there.untilReceived(opened);
       deaths[opened - 1]?.();
     }
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
@@ -200,7 +200,7 @@ describe("WebSocketTransport", () => {
     socket.send("?");
     expect(String(((await once(socket, "message")) as [Buffer])[0])).to.equal("!");
     for (const text of ["!", "text"]) socket.send(text);
-    await ear.until(({ texts }) => texts.length > 0);
+    await ear.untilReceived(1);
     expect(ear.texts).to.deep.equal(["text"]);
   });
 
@@ -231,11 +231,11 @@ describe("WebSocketTransport", () => {
   it("lets a peer's newer connection take the place of its older", async () => {
     const first = await raw("/alice");
     const ear = new Ear(alice);
-    await ear.until(({ opened }) => opened === 1);
+    await ear.untilOpened(1);
     const second = await raw("/alice");
     await closeCode(first);
     second.send("from the newer");
-    await ear.until(({ texts }) => texts.length === 1);
+    await ear.untilReceived(1);
     alice.send("to the newer");
     const [data] = (await once(second, "message")) as [Buffer];
     expect(data.toString()).to.equal("to the newer");
@@ -257,17 +257,17 @@ describe("WebSocketTransport", () => {
     socket.send(OVERSIZED);
     expect(await closeCode(socket)).to.equal(CLOSE.tooBig);
     (await raw("/alice")).send("short");
-    await ear.until(({ texts }) => texts.length > 0);
+    await ear.untilReceived(1);
     expect(ear.texts).to.deep.equal(["short"]);
   });
 
   it("takes no frame that is too long from a server either, and connects again", async () => {
     const ear = new Ear(connect("/alice"));
-    await ear.until(({ opened }) => opened === 1);
+    await ear.untilOpened(1);
     alice.send(OVERSIZED);
-    await ear.until(({ opened }) => opened === 2);
+    await ear.untilOpened(2);
     alice.send("short");
-    await ear.until(({ texts }) => texts.length > 0);
+    await ear.untilReceived(1);
     expect(ear.texts).to.deep.equal(["short"]);
   });
 
@@ -276,18 +276,18 @@ describe("WebSocketTransport", () => {
     const socket = await raw("/alice");
     socket.send(Buffer.from("bytes"));
     socket.send("text");
-    await ear.until(({ texts }) => texts.length > 0);
+    await ear.untilReceived(1);
     expect(ear.texts).to.deep.equal(["text"]);
   });
 
   it("ends with its signal, and does not connect again", async () => {
     const ear = new Ear(connect("/alice"));
     const there = new Ear(alice);
-    await Promise.all([ear, there].map((each) => each.until(({ opened }) => opened === 1)));
+    await Promise.all([ear, there].map((each) => each.untilOpened(1)));
     stopped.abort();
     const socket = await raw("/alice");
     socket.send("after");
-    await there.until(({ texts }) => texts.length === 1);
+    await there.untilReceived(1);
     expect([ear.opened, there.opened]).to.deep.equal([1, 2]);
   });
 
@@ -308,7 +308,7 @@ describe("WebSocketTransport", () => {
       return new WebSocket(url("/alice")) as unknown as SocketLike;
     }, stopped.signal);
     const [here, there] = [new Ear(client), new Ear(alice)];
-    await Promise.all([here, there].map((each) => each.until(({ opened }) => opened === 1)));
+    await Promise.all([here, there].map((each) => each.untilOpened(1)));
     client.close();
     alice.close();
     const socket = new WebSocket(url("/alice"));

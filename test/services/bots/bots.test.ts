@@ -15,11 +15,12 @@ import { BotTables, LEASE_MS, MAX_GAME_MS, openBotTables, type BotsDatabase } fr
 import { startBots } from "../../../services/bots/startBots";
 import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
-import { now, until } from "../../support/layer2/sequencer";
+import { now } from "../../support/layer2/sequencer";
 import { VENUE, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { FREE, SILENT, startPlaySite } from "../../support/scenes/playScene";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const filesIn = (folder: string) => ({ keyFile: join(folder, "bots.key"), tokenSecretFile: join(folder, "secret") });
 
@@ -45,7 +46,7 @@ async function siteWithBots(scene: Scene) {
   const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
   for (const bot of bots)
     scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
-  await until(async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
+  await until("the second bot has an account", async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
   let stop = await run(config);
   return {
     ...{ ...site, bots },
@@ -77,7 +78,9 @@ describe("The bots service", () => {
           await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
       };
       await restart(mark);
-      await until(() => mark().then(async () => (await api.finished(table)) !== undefined));
+      await until("the game against the bot is finished", () =>
+        mark().then(async () => (await api.finished(table)) !== undefined),
+      );
       expect(ticTacToe.result(ticTacToe.read(getBytes((await api.finished(table))!.state)))).to.deep.equal([0, 10_000]);
     }),
   );

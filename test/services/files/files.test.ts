@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { until } from "../../../devnet/site/passTime";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { boardHeaders } from "../../../protocol/game/tableProtocol";
@@ -19,6 +18,7 @@ import { FileServer } from "../../../services/files/fileServer";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { addGameRoutes } from "../../../services/web/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
 const SITE = "https://play.example";
@@ -183,7 +183,7 @@ describe("The files of games, through a site", () => {
     expect(block.headers.get("content-encoding")).to.equal("gzip");
     expect(leaf.equals(Buffer.from(await block.arrayBuffer()))).to.equal(true);
     for (const response of unread) response.destroy();
-    await until("a complete download", async () =>
+    await until("the board is downloaded completely", async () =>
       game.board.equals(Buffer.from(await (await fetch(url)).arrayBuffer())),
     );
   });

@@ -20,7 +20,11 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   let [servedLogs, rejectedText] = ["", ""];
   async function list(query: string): Promise<EasAttestationPage> {
     await indexer.reached(await ethers.provider.getBlockNumber());
-    return indexer.until<EasAttestationPage>(`/attestations?${query}`, ({ isSyncing }) => !isSyncing);
+    return indexer.until<EasAttestationPage>(
+      "the attestations are synced",
+      `/attestations?${query}`,
+      ({ isSyncing }) => !isSyncing,
+    );
   }
   const uids = async (query: string) => (await list(`${query}&order=oldest`)).rows.map(({ uid }) => uid);
   /** @param claimed The answer of a hostile index; default: the real one's. */
@@ -170,9 +174,13 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     while (late.length < 17)
       late.push(await write(farm, { kind: "trace", lot: "late", text: rejectedText, subject: mill }));
     late.push(await step(mill, "late", undefined, late[0]));
-    await indexer.until(`/attestations/${await step(farm, "prompt")}`, Boolean);
+    await indexer.until("the prompt attestation is indexed", `/attestations/${await step(farm, "prompt")}`, Boolean);
     expect((await indexer.get<EasAttestationPage>("/attestations?lot=late")).rows).to.deep.equal([]);
     rejectedText = "";
-    await indexer.until<EasAttestationPage>("/attestations?lot=late", ({ rows }) => rows.length === late.length);
+    await indexer.until<EasAttestationPage>(
+      "all late attestations are indexed",
+      "/attestations?lot=late",
+      ({ rows }) => rows.length === late.length,
+    );
   });
 });

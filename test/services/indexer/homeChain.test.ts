@@ -80,6 +80,7 @@ describe("The index of a whole home chain", () => {
 
   it("lists validators with their deposits, their positions and their spread, and the supply of COS", async () => {
     const { validators, spreads } = await indexer.until<api.Validators>(
+      "four validators are listed",
       "/validators",
       (found) => found.validators.length === 4,
     );
@@ -108,6 +109,7 @@ describe("The index of a whole home chain", () => {
     const data = gateway.interface.encodeFunctionData("unpauseLane", [REMOTE_CHAIN]);
     await manager.connect(multisig).schedule(gateway, data, 0);
     const [chain] = await indexer.until<api.Roles[]>(
+      "the scheduled call is listed",
       "/roles",
       ([first]) => first?.scheduled[0]?.call === "Gateway.unpauseLane",
     );
@@ -125,7 +127,7 @@ describe("The index of a whole home chain", () => {
       ],
     });
     await manager.connect(multisig).cancel(multisig, gateway, data);
-    await indexer.until<api.Roles[]>("/roles", ([first]) => first?.scheduled.length === 0);
+    await indexer.until<api.Roles[]>("no call is scheduled", "/roles", ([first]) => first?.scheduled.length === 0);
   });
 
   it("drops the calls that were cancelled all at once, but not those scheduled afterward", async () => {
@@ -134,6 +136,7 @@ describe("The index of a whole home chain", () => {
     const unpause = (chainId: number): string => gateway.interface.encodeFunctionData("unpauseLane", [chainId]);
     const scheduled = (...calls: string[]) =>
       indexer.until<api.Roles[]>(
+        "the scheduled calls are listed in order",
         "/roles",
         ([first]) => first?.scheduled.map(({ data }) => data).join() === calls.join(),
       );
@@ -363,8 +366,10 @@ describe("The index of a whole home chain", () => {
       expect((await statementsOf(slashing)).map(({ content, signature }) => [content.acc, signature])).to.deep.equal(
         [first, second].map(({ header, signature }) => [header.acc, signature]),
       );
-      const { validators } = await indexer.until<api.Validators>("/validators", (all) =>
-        all.validators.some(({ status }) => status === "slashed"),
+      const { validators } = await indexer.until<api.Validators>(
+        "a validator is listed as slashed",
+        "/validators",
+        (all) => all.validators.some(({ status }) => status === "slashed"),
       );
       expect(validators[0]).to.include({ operator, status: "slashed", deposit: "0" });
     });
@@ -373,7 +378,7 @@ describe("The index of a whole home chain", () => {
       const { time: since } = await newest();
       // Without an event they are read again after five minutes.
       await time.increase(300);
-      await indexer.until<api.Validators>("/validators", (read) => read.time > since);
+      await indexer.until<api.Validators>("the validators are read again", "/validators", (read) => read.time > since);
       expect((await indexer.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include(
         {
           since,

@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, concat, hexlify, toBeHex, keccak256 } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
@@ -24,6 +23,7 @@ import { startPostgres } from "../../support/store/postgres";
 import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const BOB = `0x${"b0".repeat(20)}`;
 type Events = api.Page<api.IndexedEvent>;
@@ -42,11 +42,14 @@ describe("The index", () => {
   const reason = async (id: string) => (await diagnosis(id)).waiting?.reason;
   const supply = async (part: Partial<api.Supply>, of = indexer) =>
     of.until<api.Supply[]>(
+      `the supply includes ${JSON.stringify(part)}`,
       "/tokens",
       ([gold]) => gold && JSON.stringify({ ...gold, ...part }) === JSON.stringify(gold),
     );
   const condition = (wanted: string) =>
-    indexer.until<api.Condition[]>("/operations", (all) => all.some(({ code }) => code === wanted));
+    indexer.until<api.Condition[]>(`the indexer reports ${wanted}`, "/operations", (all) =>
+      all.some(({ code }) => code === wanted),
+    );
 
   before(async () => {
     ({ indexer, home, remote } = scene = await startIndexerScene());
@@ -59,7 +62,7 @@ describe("The index", () => {
 
   it("follows a message through all its states, names what it waits for, and builds its deliveries", async () => {
     const id = await scene.exchange(BOB, 70n);
-    await indexer.until<api.WholeMessage>(`/messages/${id}`, ({ status }) => status === "seen");
+    await indexer.until<api.WholeMessage>("the message is seen", `/messages/${id}`, ({ status }) => status === "seen");
     expect(await reason(id)).to.equal("NOT_FINAL");
     await mined(home.gateway.topUp(id, { value: 5_000_000n }));
     await scene.settle();
@@ -100,7 +103,11 @@ describe("The index", () => {
     });
     expect(await indexer.get(`/messages?address=${BOB}`)).to.nested.include({ "rows.length": 1, "rows[0].id": id });
     expect(await indexer.get("/lanes/31337-31338/deliveries")).to.nested.include({ "rows[0].last": 1 });
-    const [lane] = await indexer.until<api.IndexedLane[]>("/lanes", ([first]) => first?.acknowledged === 1);
+    const [lane] = await indexer.until<api.IndexedLane[]>(
+      "the lane has one acknowledgment",
+      "/lanes",
+      ([first]) => first?.acknowledged === 1,
+    );
     expect(lane).to.include({ source: home.chainId, target: remote.chainId, sent: 1, delivered: 1 });
     expect(lane?.hours.reduce((sum, count) => sum + count)).to.equal(1);
   });
@@ -154,9 +161,9 @@ describe("The index", () => {
   it("forgets a message that a reorg removes before it is final [INDEXER-1]", async () => {
     const snapshot = await remote.node.rpc("evm_snapshot");
     const id = await scene.send(remote, "0x00aa");
-    await indexer.until<unknown[]>("/seen", ({ length }) => length === 1);
+    await indexer.until<unknown[]>("one unfinalized message is listed", "/seen", ({ length }) => length === 1);
     await remote.node.rpc("evm_revert", [snapshot]);
-    await indexer.until<unknown[]>("/seen", ({ length }) => length === 0);
+    await indexer.until<unknown[]>("no unfinalized message is listed", "/seen", ({ length }) => length === 0);
     expect((await indexer.request(`/messages/${id}`)).status).to.equal(404);
     await scene.send(remote, "0x00bb");
     await scene.settle();
@@ -173,7 +180,9 @@ describe("The index", () => {
     const { signers, signatures } = proveQuorum(home.wallets, digest);
     await mined(rollup.certify(batch, 1, signers, signatures));
     await scene.settle();
-    expect(await indexer.until<api.IndexedBatch>("/batches/3", ({ execution }) => execution)).to.nested.include({
+    expect(
+      await indexer.until<api.IndexedBatch>("batch 3 is executed", "/batches/3", ({ execution }) => execution),
+    ).to.nested.include({
       hash,
       status: "certified",
       "execution.transactions": 5,
@@ -227,7 +236,11 @@ describe("The index", () => {
     await mined(rollup.setSequencer(other, true));
     await layer2.post(await layer2.draft([pay(1n)]), other);
     await scene.settle();
-    await indexer.until<api.IndexedLeaf>("/leaves/4", ({ fields }) => fields.amount === "61");
+    await indexer.until<api.IndexedLeaf>(
+      "leaf 4 has the new amount",
+      "/leaves/4",
+      ({ fields }) => fields.amount === "61",
+    );
     const { rows } = await indexer.get<api.Page<api.IndexedBatch>>("/batches?limit=3");
     expect(rows.map(({ number, status }) => `${number} ${status}`)).to.deep.equal([
       "4 posted",
@@ -256,6 +269,7 @@ describe("The index", () => {
     await post(bodyOf(layer2, 0, [key.key, { kind: "Transfer", from: 2, to: 4, amount: 4n, signerSlot: 1 }, 0n]));
     await scene.settle();
     const { rows } = await indexer.until<Events>(
+      "the address has an event",
       `/events?address=${hexlify(key.address)}`,
       (page) => page.rows.length > 0,
     );
@@ -382,8 +396,16 @@ describe("The index", () => {
     await scene.settle(other);
     const newest = "/events?chainId=0&limit=1";
     const [last] = (await indexer.get<api.Page<api.IndexedEvent>>(newest)).rows;
-    await other.until<api.Page<api.IndexedEvent>>(newest, ({ rows }) => rows[0]?.key === last?.key);
-    await other.until<api.IndexedBatch>("/batches/3", ({ execution }) => execution);
+    await other.until<api.Page<api.IndexedEvent>>(
+      "the other indexer has the latest event",
+      newest,
+      ({ rows }) => rows[0]?.key === last?.key,
+    );
+    await other.until<api.IndexedBatch>(
+      "the other indexer has executed batch 3",
+      "/batches/3",
+      ({ execution }) => execution,
+    );
     await supply({ verdict: "balanced", onTheWay: "0", early: "0" }, other);
     const owner = hexlify(player(1).address);
     for (const path of [
@@ -445,7 +467,9 @@ describe("The index", () => {
     const careful = await kept(
       runIndexer([{ ...scene.chains[0], rpcUrls: [liar.url, dead.url, scene.voted.url] }, scene.chains[1]]),
     );
-    while (!careful.warnings.some((line) => line.includes("operators agree"))) await delay(20);
+    await until("the indexer warns that too few operators agree", () =>
+      careful.warnings.some((line) => line.includes("operators agree")),
+    );
     await supply({ early: "70", excess: "0" }, careful);
     expect(await careful.get("/events?chainId=31337")).to.deep.equal({ rows: [] });
     expect((await careful.get<api.Condition[]>("/operations")).map(({ code }) => code)).to.include("INDEXER_BEHIND");
@@ -497,7 +521,11 @@ describe("The index", () => {
     await layer2.post(await layer2.draft([bodyOf(layer2, 0, [player(7).key, transfer, 1n])]), layer2.fixture.other);
     const brief = await kept(runIndexer(scene.chains, { layer2Days: 1 }));
     await scene.settle(brief);
-    await brief.until<api.IndexedBatch>(`/batches/${layer2.latest.hash}`, ({ execution }) => execution);
+    await brief.until<api.IndexedBatch>(
+      "the latest batch is executed",
+      `/batches/${layer2.latest.hash}`,
+      ({ execution }) => execution,
+    );
     const names = async (of: RunningIndexer, query: string) =>
       (await of.get<Events>(`/events?${query}`)).rows.map(({ name }) => name);
     expect(await names(brief, "chainId=0")).to.deep.equal(["Transfer"]);

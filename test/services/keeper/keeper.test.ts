@@ -85,7 +85,11 @@ describe("The keeper", () => {
   async function passDay(due: number): Promise<void> {
     await time.increase(DAY);
     await scene.settle();
-    await scene.indexer.until<Page<IndexedScheduledTx>>("/scheduled-txs", ({ rows }) => rows.length === due);
+    await scene.indexer.until<Page<IndexedScheduledTx>>(
+      `${due} scheduled transactions are listed`,
+      "/scheduled-txs",
+      ({ rows }) => rows.length === due,
+    );
   }
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);

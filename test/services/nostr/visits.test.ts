@@ -14,6 +14,7 @@ import { holdingsAt } from "../../../services/nostr/holdings";
 import { loadKeyServerKey } from "../../../services/nostr/keyServer";
 import { REALM, recordedVisit, startTestRelay, startWebBefore } from "../../support/scenes/nostrScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const [holder, stranger] = ["11", "22"].map((byte) => new Wallet(`0x${byte.repeat(32)}`)) as [Wallet, Wallet];
 const CONTENT = new TextEncoder().encode("a model");
@@ -35,7 +36,9 @@ describe("A visit of the world", () => {
     const [ann, bob] = [keep(recordedVisit(origin)), keep(recordedVisit(origin))];
     ann.visit.move([1, 0, 2, 90]);
     bob.visit.move([3.004, 0, 4, 0]);
-    await Promise.all([ann, bob].map((each) => each.until(() => each.seen.near.length === 1)));
+    await Promise.all(
+      [ann, bob].map((each) => until("the visitor sees the other one", () => each.seen.near.length === 1)),
+    );
     return [ann, bob] as const;
   }
 
@@ -55,17 +58,17 @@ describe("A visit of the world", () => {
     const longest = "界".repeat(MAX_CHAT_LENGTH);
     expect(await bob.visit.say(longest)).to.equal(1);
     expect(await codeOf(bob.visit.say(`${longest}!`))).to.equal("BAD_TEXT");
-    await ann.until(() => ann.seen.chat.length > 0);
+    await until("Ann hears Bob", () => ann.seen.chat.length > 0);
     expect(ann.seen.chat).to.deep.equal([[bob.visit.key, longest]]);
     expect(ann.got.join()).not.to.match(/127\.0\.0\.1|界/);
     bob.close();
-    await ann.until(() => ann.seen.near.length === 0);
+    await until("Ann sees that Bob has left", () => ann.seen.near.length === 0);
   });
 
   it("drops a frame that is changed, replayed, sent back or malformed [NOSTR-3]", async () => {
     const [ann, bob] = await pair();
     await bob.visit.say("one");
-    await ann.until(() => ann.seen.chat.length === 1);
+    await until("Ann hears the first line", () => ann.seen.chat.length === 1);
     const [, event] = JSON.parse(bob.sent.find((text) => text.startsWith('["EVENT"')) as string) as [string, object];
     const readdressed = (to: string) => ({ ...event, tags: Object.entries({ p: to, n: "9" }) });
     for (const each of [event, readdressed(ann.visit.key), null]) ann.inject(["EVENT", "own", each]);
@@ -79,11 +82,11 @@ describe("A visit of the world", () => {
     const [ann, bob] = await pair();
     await vouch(bob.visit, holder);
     bob.visit.show({ wears: "7" });
-    await ann.until(() => ann.seen.near[0]?.account !== undefined);
+    await until("Ann sees Bob's account", () => ann.seen.near[0]?.account !== undefined);
     expect(ann.seen.near[0]).to.include({ account: holder.address.toLowerCase(), wears: "7" });
     const [, card] = JSON.parse(bob.sent.find((text) => text.startsWith('["SHOW"')) as string) as unknown[];
     bob.visit.show(undefined);
-    await ann.until(() => ann.seen.near[0]?.account === undefined);
+    await until("Ann no longer sees Bob's account", () => ann.seen.near[0]?.account === undefined);
 
     // Cards are checked in their order, so the second one's name tells that the copy was judged.
     const [thief, other] = ["ab".repeat(32), "cd".repeat(32)];
@@ -100,7 +103,7 @@ describe("A visit of the world", () => {
         [9, other, { voucher }],
       ],
     ]);
-    await ann.until(() => ann.seen.near[1]?.account !== undefined);
+    await until("Ann sees the second visitor's account", () => ann.seen.near[1]?.account !== undefined);
     expect(ann.seen.near[0]).to.have.keys("key", "pose");
     const holdsAt = (days: number) => vouchesFor(voucher, other, 1_000 * (terms.until + days * VOUCHER_SECONDS));
     expect([-3, -1, 0].map(holdsAt)).to.deep.equal([false, true, false]);
@@ -110,8 +113,8 @@ describe("A visit of the world", () => {
     const [ann, bob] = await pair();
     bob.sockets[0]?.terminate();
     bob.visit.move([5, 0, 5, 0]);
-    await bob.until(() => bob.seen.states.length === 3 && bob.seen.near.length === 1);
-    await ann.until(() => ann.seen.near[0]?.pose[0] === 5);
+    await until("Bob has reconnected and sees Ann", () => bob.seen.states.length === 3 && bob.seen.near.length === 1);
+    await until("Ann sees Bob's new position", () => ann.seen.near[0]?.pose[0] === 5);
     expect(ann.seen.near.map(({ key }) => key)).to.deep.equal([bob.visit.key]);
   });
 
@@ -152,7 +155,7 @@ describe("A visit of the world", () => {
       (await codeOf(visit.keyOf({ item: "7", keyServer }, file))) === "KEY_SERVER_UNAVAILABLE";
     expect([await isUnavailable(first.keyServer), await isUnavailable("no key")]).to.deep.equal([true, true]);
     keep(await startTestRelay(folder, { joins: [origin] }));
-    while (await isUnavailable(first.keyServer));
+    await until("the key server joins the relay", async () => !(await isUnavailable(first.keyServer)));
     expect(readFileSync(`${folder}/key-server.key`, "utf8")).to.have.length(65);
     expect(() => loadKeyServerKey(__filename))
       .to.throw()

@@ -5,6 +5,7 @@ import { rateLimited } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
 import type { Holdings } from "../../../services/nostr/holdings";
 import { addWearables } from "../../../services/nostr/wearables";
+import { until } from "../../support/until";
 
 describe("The lookup of wearables", () => {
   it("does not fail because of another client's rate limit", async () => {
@@ -26,7 +27,7 @@ describe("The lookup of wearables", () => {
     app.addHook("preHandler", (_request, _reply, done) => (arrived++, done()));
     const holds = async (): Promise<boolean> => {
       lookups++;
-      while (arrived < requests) await new Promise(setImmediate);
+      await until("all requests have arrived", () => arrived >= requests);
       throw rateLimited();
     };
     addWearables(app, { holds, uriOf: async () => "" }, { ...systemClock, now: () => 0, monotonic: () => 0 });

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, getBytes, hexlify, parseEther } from "ethers";
@@ -32,6 +31,7 @@ import { buyName } from "../../support/scenes/buyName";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { until } from "../../support/until";
 import { running } from "../../tasks/support";
 
 const GIFT = parseEther("1");
@@ -72,14 +72,7 @@ describe("The sponsor", () => {
   }
   const restart = (changes = {}) => sponsor.stop().then(() => start(changes));
 
-  async function until<Value>(found: () => Promise<Value | undefined | false>): Promise<Value> {
-    for (let polls = 0; polls < 1_500; polls++) {
-      const value = await found();
-      if (value !== undefined && value !== false) return value;
-      await delay(20);
-    }
-    throw new Error(`not seen: ${String(found)}\n${warnings.slice(-3).join("")}`);
-  }
+  const details = (): string => warnings.slice(-3).join("");
 
   /** Returns the code of the sponsor's answer. */
   async function post(name: string, body: object, from = `10.1.${clients >> 8}.${clients & 255}`): Promise<string> {
@@ -114,8 +107,12 @@ describe("The sponsor", () => {
     return (await account.withdraw(balance, amount, Wallet.createRandom().address, offer)).exit;
   }
   const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
-  const filled = (exit: Exit) => until(async () => (await client.fillOf(exit)).payer === key.address);
-  const claimed = (exit: Exit) => until(async () => (await client.fillOf(exit)).claimed);
+  const filled = (exit: Exit) =>
+    until("the sponsor advances the withdrawal", async () => (await client.fillOf(exit)).payer === key.address, {
+      details,
+    });
+  const claimed = (exit: Exit) =>
+    until("the sponsor claims the withdrawal", async () => (await client.fillOf(exit)).claimed, { details });
 
   before(async () => {
     const { deployment: deployed, file } = await running();
@@ -151,13 +148,17 @@ describe("The sponsor", () => {
   });
 
   it("names its account while it is empty, then lists its games and fills its purse, once", async () => {
-    await until(async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`));
+    await until(
+      "the sponsor reports its low balance",
+      async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`),
+      { details },
+    );
     expect(await post("fund", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
     await setBalance(key.address, parseEther("100"));
     await restart();
-    await until(async () => (await vault.heldOf(0)) > 0n);
+    await until("the sponsor deposits into the vault", async () => (await vault.heldOf(0)) > 0n, { details });
     await restart();
-    await until(async () => (await readiness()).ready);
+    await until("the sponsor is ready", async () => (await readiness()).ready, { details });
     expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([
       15n * GIFT + GWEI,
       [1n],
@@ -231,7 +232,9 @@ describe("The sponsor", () => {
     const ada = await guest();
     await sponsor.stop();
     const [large, small] = [await withdraw(ada, "0.4"), await withdraw(ada, "0.3")];
-    await until(async () => (await api.proof(small.index, "posted")) !== undefined);
+    await until("the small withdrawal is posted", async () => (await api.proof(small.index, "posted")) !== undefined, {
+      details,
+    });
     await start();
     await filled(large);
     await filled(await withdraw(ada, "0.05"));
@@ -264,15 +267,21 @@ describe("The sponsor", () => {
     expect(await progressOf(ada)).to.include({ won: 0, pending: 1 });
     await bob.account.play(session, 1, new Uint8Array());
     await bob.account.settle(session);
-    await until(async () => (await progressOf(ada))?.won === 1);
+    await until("Ada's win counts for the quest", async () => (await progressOf(ada))?.won === 1, { details });
     await restart();
     expect(await assets.balanceOf(ada.signer.address, item)).to.equal(0n);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
-    await until(async () => (await assets.balanceOf(ada.signer.address, item)) === 1n);
+    await until(
+      "Ada receives the quest's item",
+      async () => (await assets.balanceOf(ada.signer.address, item)) === 1n,
+      { details },
+    );
     expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
 
     // The player has never had BNB on layer 1, and deposits the reward with the gas that came with it.
-    await until(async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n);
+    await until("Ada receives gas", async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n, {
+      details,
+    });
     const given = await ethers.provider.getBalance(ada.signer.address);
     const player = await ethers.getImpersonatedSigner(ada.signer.address);
     const gasPrice = BigInt(await ethers.provider.send("eth_gasPrice"));
@@ -310,7 +319,11 @@ describe("The sponsor", () => {
     const { queueLength } = await rollup.head();
 
     isDown = true;
-    await until(async () => (await post("forces", await move(ada, 0, 4))) === "OK");
+    await until(
+      "the sponsor agrees to force the move",
+      async () => (await post("forces", await move(ada, 0, 4))) === "OK",
+      { details },
+    );
     const witness = new PostedApi({ origin: sponsor.url, fetcher: fetch }, "sponsor");
     expect((await (await witness.table(session))?.whole())?.players[1]).to.deep.equal(seen.players[1]);
     expect(await witness.table(999_999)).to.equal(undefined);
@@ -329,8 +342,16 @@ describe("The sponsor", () => {
     const charged = await (await openTables(engine)).selectFrom("sponsor_spending").select("client").execute();
     await engine.close();
     expect(charged).to.deep.include({ client: `seat 0 of ${session.index} at ${session.opening}` });
-    await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);
-    await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n);
+    await until(
+      "the forced move is executed",
+      async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n,
+      { details },
+    );
+    await until(
+      "the forced transfer is executed",
+      async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n,
+      { details },
+    );
     expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
 
     // Illegal moves use up the limit of their own seat, and forged ones use up nothing.
@@ -339,7 +360,11 @@ describe("The sponsor", () => {
     for (let count = 0; count < 30; count++)
       expect(await post("forces", { signed: `${illegal.slice(0, -8)}00000000` })).to.equal("NOT_APPLICABLE");
     expect(await post("forces", { signed: illegal })).to.equal("NOT_APPLICABLE");
-    await until(async () => (await post("forces", { signed: illegal })) === "RATE_LIMITED");
+    await until(
+      "the illegal move is rate-limited",
+      async () => (await post("forces", { signed: illegal })) === "RATE_LIMITED",
+      { details },
+    );
 
     // The row of the first withdrawal is still there.
     const next = {
@@ -351,8 +376,16 @@ describe("The sponsor", () => {
       fillDeadline: 0n,
     } as const;
     const signed = hexlify(await new L2Account(api, bob.balance.account, bob.signer).signOnly(next));
-    await until(async () => (await post("forces", { signed })) === "OK");
-    await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n);
+    await until(
+      "the sponsor agrees to force the next transaction",
+      async () => (await post("forces", { signed })) === "OK",
+      { details },
+    );
+    await until(
+      "the next forced transaction is executed",
+      async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n,
+      { details },
+    );
   });
 
   it("hands the sequencer what it is asked to force, and refunds the budget", async () => {
@@ -373,12 +406,24 @@ describe("The sponsor", () => {
       fee: 0n,
       fillDeadline: 0n,
     });
-    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "OK");
+    await until(
+      "the sponsor agrees to force the transaction",
+      async () => (await post("forces", { signed: hexlify(signed) })) === "OK",
+      { details },
+    );
     expect(await spent()).to.be.above(0n);
-    expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });
-    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE");
+    expect(
+      await until("the forced transaction has a receipt", () => api.receipt(ethers.keccak256(signed)), { details }),
+    ).to.include({ nonce: 0n });
+    await until(
+      "the sponsor refuses to force the transaction again",
+      async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE",
+      { details },
+    );
     await db.updateTable("sponsor_forces").set({ due_at: 0n }).execute();
-    await until(async () => (await spent()) === 0n).finally(() => engine.close());
+    await until("the charge is refunded", async () => (await spent()) === 0n, { details }).finally(() =>
+      engine.close(),
+    );
   });
 
   it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
@@ -400,7 +445,7 @@ describe("The sponsor", () => {
       await post("names", await nameRequest("ada", ada)),
       await post("names", await nameRequest("eve", ada)),
     ]).to.deep.equal(["OK", "HAS_NAME"]);
-    await until(async () => (await names.primaryOf(ada.address)) === "ada.dice.cos");
+    await until("Ada has her name", async () => (await names.primaryOf(ada.address)) === "ada.dice.cos", { details });
     const rejected = [
       await nameRequest("eve", ada),
       await nameRequest("ada", bob),
@@ -441,7 +486,9 @@ describe("The sponsor", () => {
     };
     await start();
     const spending = db.selectFrom("sponsor_spending").select("gwei").where("purpose", "=", "reverts");
-    const { gwei } = await until(() => spending.executeTakeFirst()).finally(() => engine.close());
+    const { gwei } = await until("the revert's cost is recorded", () => spending.executeTakeFirst(), {
+      details,
+    }).finally(() => engine.close());
     expect(warnings.join()).to.include("fast withdrawal reverted");
     await restart({ dailyGas: (gwei - 1n) * GWEI });
     expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({ max: "0" });

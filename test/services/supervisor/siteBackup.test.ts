@@ -33,9 +33,9 @@ import { failure } from "../../support/expectError";
 import { accountOf } from "../../support/localAccounts";
 import { openChat, startChatRelay } from "../../support/scenes/chatScene";
 import { startLayer2 } from "../../support/scenes/layer2";
-import { until } from "../../support/scenes/operators";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 import { running, type TasksFixture } from "../../tasks/support";
 
 const BOARD = Buffer.alloc(BLOCK_BYTES + 1, "<p>board");
@@ -126,10 +126,9 @@ describe("A site's backup", () => {
         for (const { close } of closables) await close();
       });
     }
-    await until(
-      async () => (await fetch(`${urlOf(site.sponsor.relayer.api)}/ready`)).ok,
-      () => warnings.slice(-5).join(""),
-    );
+    await until("the sponsor is ready", async () => (await fetch(`${urlOf(site.sponsor.relayer.api)}/ready`)).ok, {
+      details: () => warnings.slice(-5).join(""),
+    });
     return { api: new SequencerApi(layer2.url, fetch), relay: relay.origin };
   }
 
@@ -171,8 +170,8 @@ describe("A site's backup", () => {
     const transfer = { kind: "Transfer", from: from.index, to: to.index, amount: parseEther("0.95") } as const;
     const [sent] = await api.submit([await account.signOnly(transfer, { receiver: getBytes(ada.address), asset: 0 })]);
     await until(
+      "the transfer is posted",
       async () => !["pending", "included"].includes((await api.receipt(sent!.hash))!.status),
-      () => "the transfer was not posted",
     );
     await stopAll();
     expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);

@@ -3,9 +3,9 @@ import { request } from "node:http";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { expect } from "chai";
 import fastify from "fastify";
-import { until } from "../../../devnet/site/passTime";
 import { MAX_COMPRESSIONS, addFileRoutes } from "../../../services/web/fileRoutes";
 import { listen } from "../../support/endpoints/loopback";
+import { until } from "../../support/until";
 
 describe("A download through the site", () => {
   it("is uncompressed while too many others are being compressed, until their connection closes", async () => {
@@ -30,10 +30,10 @@ describe("A download through the site", () => {
         socket.write(
           `GET ${path}&endless HTTP/1.1\r\nhost: a\r\naccept-encoding: gzip\r\n\r\n`.repeat(MAX_COMPRESSIONS),
         );
-        await until("all slots to be taken", async () => compressed === MAX_COMPRESSIONS);
+        await until("all compression slots are taken", async () => compressed === MAX_COMPRESSIONS);
         expect(await encoding()).to.equal(null);
         socket.destroy();
-        await until("a free slot", async () => (await encoding()) === "gzip");
+        await until("a compression slot is free", async () => (await encoding()) === "gzip");
       }
     } finally {
       await Promise.all([app.close(), service.stop()]);

@@ -1,6 +1,6 @@
 import { freePort } from "../../../devnet/nodes/nodes";
 import { startHaproxy, type LocalProxy } from "../../../devnet/site/haproxy";
-import { until } from "../scenes/operators";
+import { LONG_WAIT, until } from "../until";
 import type { LoadTarget } from "./load";
 import type { ReplicatedPostgres } from "./replicatedPostgres";
 import type { SeededRollup } from "./seededRollup";
@@ -72,7 +72,7 @@ export class Cluster implements LoadTarget {
       const serving = await Promise.all(among.map((node) => node.serves("/rollup")));
       return (found = among[serving.indexOf(true)]) !== undefined;
     };
-    await until(isFound, () => `no process leads. ${this.describe()}`);
+    await until("a sequencer leads", isFound, { ...LONG_WAIT, details: () => this.describe() });
     return found!;
   }
 
@@ -81,8 +81,9 @@ export class Cluster implements LoadTarget {
     const leader = await this.leader();
     const standby = this.nodes.find((node) => node !== leader)!;
     await until(
+      `${standby.name} is a ready standby`,
       async () => (await standby.metric("relayer_l2_standby_ready")) === 1,
-      () => `${standby.name} does not become a standby. ${this.describe()}`,
+      { ...LONG_WAIT, details: () => this.describe() },
     );
     return { leader, standby };
   }

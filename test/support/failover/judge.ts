@@ -3,7 +3,7 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodeSegments } from "../../../protocol/layer2/batch";
 import { readSigned } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
-import { until } from "../scenes/operators";
+import { LONG_WAIT, until } from "../until";
 import type { SeededRollup } from "./seededRollup";
 
 /** A sequencer's promise that a transaction has a certain place on layer 1. */
@@ -43,10 +43,10 @@ export async function judge(
   const last = receipts.reduce((max, { batch }) => Math.max(max, batch), 0);
   // Anvil shows the state of a new block before its logs, so wait for both.
   const hasLog = async () => last === 0 || (await rollup.queryFilter(rollup.filters.BatchPosted(last))).length > 0;
-  await until(
-    async () => (await rollup.head()).number >= last && hasLog(),
-    () => `batch ${last} was not posted. ${explain()}`,
-  );
+  await until(`batch ${last} is posted`, async () => (await rollup.head()).number >= last && hasLog(), {
+    ...LONG_WAIT,
+    details: explain,
+  });
 
   const block = await provider.getBlockNumber();
   const events = await rollup.queryFilter(rollup.filters.BatchPosted(), Number(beginning.blockNumber) + 1, block);

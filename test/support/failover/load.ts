@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
-import { until } from "../scenes/operators";
+import { LONG_WAIT, until } from "../until";
 import type { Acknowledgment } from "./judge";
 import type { SeededRollup } from "./seededRollup";
 
@@ -72,12 +72,10 @@ export class Load {
   }
 
   /** Waits until every honest player has receipts for a request that it began after this call. */
-  untilServed(): Promise<void> {
+  async untilServed(): Promise<void> {
     const before = [...this.completed];
-    return until(
-      () => before.every(([player, count]) => this.completed.get(player)! >= count + 2),
-      () => `players get no receipts. ${this.target.describe()}`,
-    );
+    const isServed = (): boolean => before.every(([player, count]) => this.completed.get(player)! >= count + 2);
+    await until("every player gets new receipts", isServed, { ...LONG_WAIT, details: () => this.target.describe() });
   }
 
   /** Sends nothing more, and waits for the responses that are outstanding. */

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { Client, type QueryResultRow } from "pg";
 import { endWithParent } from "../../../devnet/endWithParent";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { until } from "../scenes/operators";
 import { postgresPrograms } from "../store/postgres";
 import { temporaryFolder } from "../temporaryFolder";
+import { LONG_WAIT, until } from "../until";
 
 interface Server {
   readonly port: number;
@@ -134,11 +134,12 @@ export class ReplicatedPostgres {
     return this.servers[0]!;
   }
 
-  private untilReplicating(mode: "sync" | "async"): Promise<void> {
+  private async untilReplicating(mode: "sync" | "async"): Promise<void> {
     const replicas = `select from pg_stat_replication where state = 'streaming' and sync_state = '${mode}'`;
-    return until(
+    await until(
+      `PostgreSQL has a replica in ${mode} mode`,
       async () => (await this.query(replicas).catch(() => [])).length === 1,
-      () => `PostgreSQL has no ${mode} replica: ${this.output}`,
+      { ...LONG_WAIT, details: () => this.output },
     );
   }
 }

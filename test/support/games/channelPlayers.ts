@@ -9,6 +9,7 @@ import type { StateStore } from "../../../sdk/store/stateStore";
 import { memoryTransports } from "./memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
+import { until } from "../until";
 import { CountdownRules } from "./countdown";
 
 export const signatures = nodeSignatures();
@@ -92,13 +93,10 @@ export async function table(
 export const clientsOf = (parties: readonly Party[]) =>
   parties.map(({ client }) => client) as [ChannelClient, ChannelClient];
 
-export async function until(isMet: () => boolean): Promise<void> {
-  while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
-}
-
 /** Waits until each client has agreed on this version. */
-export const atVersion = (clients: readonly ChannelClient[], version: bigint): Promise<void> =>
-  until(() => clients.every(({ state }) => state.version >= version));
+export async function atVersion(clients: readonly ChannelClient[], version: bigint): Promise<void> {
+  await until(`all clients are at version ${version}`, () => clients.every(({ state }) => state.version >= version));
+}
 
 /** Returns a transport that gives its outgoing texts to `send`. */
 export const sendingBy = (end: Transport, send: Transport["send"]): Transport => ({
@@ -119,21 +117,15 @@ export interface Stranger {
 
 export function stranger(transport: Transport, channel: Channel): Stranger {
   const heard: Stranger["heard"] = [];
-  const waiting: { readonly type: string; resolve(body: Record<string, unknown>): void }[] = [];
-  transport.onText((text) => {
-    const message = JSON.parse(text) as Stranger["heard"][number];
-    const at = waiting.findIndex(({ type }) => type === message.body.type);
-    if (at >= 0) waiting.splice(at, 1)[0]?.resolve(message.body);
-    else heard.push(message);
-  });
+  transport.onText((text) => void heard.push(JSON.parse(text) as Stranger["heard"][number]));
   return {
     transport,
     heard,
     say: (body) => transport.send(JSON.stringify({ channel: channelId(channel, VENUE), body })),
-    next(type) {
-      const at = heard.findIndex(({ body }) => body.type === type);
-      if (at >= 0) return Promise.resolve(heard.splice(at, 1)[0]?.body as Record<string, unknown>);
-      return new Promise((resolve) => waiting.push({ type, resolve }));
-    },
+    next: (type) =>
+      until(`a ${type} message arrives`, () => {
+        const at = heard.findIndex(({ body }) => body.type === type);
+        return at >= 0 && heard.splice(at, 1)[0]?.body;
+      }),
   };
 }

@@ -3,7 +3,7 @@ import type { LogSession, LogStore, SequencerLog } from "../../../relayer/layer2
 import { orAborted } from "../../../runtime/async/abort";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
-import { until } from "./sequencer";
+import { until } from "../until";
 
 export const bytesOf = (...texts: readonly string[]): Uint8Array[] =>
   texts.map((text) => Uint8Array.from(Buffer.from(text)));
@@ -56,7 +56,7 @@ export async function openLog(session: LogSession): Promise<SequencerLog> {
 
 /** Becomes the leader and creates a log whose first checkpoint is the text `state 0`. */
 export async function createLog(session: LogSession): Promise<SequencerLog> {
-  await until(() => session.acquire());
+  await until("the session acquires the lease", () => session.acquire());
   return (await session.create(0n, bytesOf("state ", "0")))([]);
 }
 

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
 import type { RollupAbi } from "../../../protocol/abi/rollup";
 import type { ErrorName } from "../../../protocol/contractAbi";
@@ -41,6 +40,7 @@ import {
 } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { until } from "../until";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 const WORK: RateLimitParams = { rates: WORK_RATES, challengeSeconds: 604_800n };
@@ -268,7 +268,10 @@ export const testLogs = { of: (directory: string): LogStore => new FileLogStore(
 /** Starts a sequencer on a chain in memory, and waits until it serves clients. */
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
   const running = await launch(chain, directory, options);
-  await Promise.race([until(() => running.sequencer.state !== undefined), running.ended]);
+  await Promise.race([
+    until("the sequencer serves clients", () => running.sequencer.state !== undefined),
+    running.ended,
+  ]);
   return running;
 }
 
@@ -320,7 +323,10 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
 /** Starts a sequencer, and waits until it has sealed a batch. */
 export async function begin(directory: string, chain: MemoryChain, options: StartOptions = {}): Promise<Running> {
   const running = await start(chain, directory, options);
-  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
+  await until(
+    "the sequencer seals a batch",
+    () => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined,
+  );
   return running;
 }
 
@@ -330,11 +336,6 @@ export const balance = ({ sequencer }: Running, number: number): bigint =>
 
 export function listGame(chain: MemoryChain, callGas = 1_000_000): void {
   chain.enqueue({ kind: "ListGame", gameId: 1n, rules: player(50).address, asset: 0, rakeBps: 0, callGas });
-}
-
-/** Waits until a condition holds; a test that waits in vain ends by its time limit. */
-export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await delay(5);
 }
 
 /** The leaves that `fund` creates, without their amounts. */

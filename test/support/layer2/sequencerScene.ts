@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { getBytes } from "ethers";
 import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { FREE_SEAT, RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
@@ -15,6 +16,7 @@ import { ROUND_MS } from "../../../relayer/layer2/sequencer/intake/timeouts";
 import type { SubmissionResult } from "../../../relayer/layer2/sequencer/intake/intake";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
+import { until } from "../until";
 import { NEVER, OPEN_TABLE, digests, player } from "./ledger";
 import {
   MemoryChain,
@@ -24,7 +26,6 @@ import {
   joined,
   newDirectory,
   start,
-  until,
   listGame,
   type Running,
   type StartOptions,
@@ -141,10 +142,10 @@ export class SequencerScene {
   readonly leaf = (index: number): Leaf | undefined => this.running.sequencer.state?.leaf(index);
 
   /** Waits until a leaf has these values. */
-  reaches(index: number, values: object): Promise<void> {
-    return until(() =>
-      Object.entries(values).every(([name, value]) => Reflect.get(this.leaf(index) ?? {}, name) === value),
-    );
+  async reaches(index: number, values: object): Promise<void> {
+    const hasValues = (): boolean =>
+      Object.entries(values).every(([name, value]) => Reflect.get(this.leaf(index) ?? {}, name) === value);
+    await until(`leaf ${index} has ${inspect(values)}`, hasValues, { details: () => inspect(this.leaf(index)) });
   }
 
   /** Moves the clock at once: more than ten seconds are an outage. */
@@ -164,9 +165,12 @@ export class SequencerScene {
   async polled(): Promise<void> {
     const { polls } = this.chain;
     const before = { ...polls };
-    await until(() => polls.queue > before.queue + 1 && (this.options.send === false || polls.work > before.work + 1));
+    await until(
+      "the sequencer has polled layer 1 twice",
+      () => polls.queue > before.queue + 1 && (this.options.send === false || polls.work > before.work + 1),
+    );
     const { rounds } = this;
-    await until(() => this.rounds > rounds + 1);
+    await until("the sequencer has checked for timeouts twice", () => this.rounds > rounds + 1);
   }
 
   /** Lets a second pass, and waits until layer 1 has all that was taken. */
@@ -174,6 +178,7 @@ export class SequencerScene {
     await this.pass(1);
     const { sequencer } = this.running;
     await until(
+      "all batches are sealed and posted",
       () => sequencer.state?.engine.open === undefined && sequencer.state?.engine.sealed === sequencer.progress.posted,
     );
   }

@@ -3,9 +3,11 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { endWithParent } from "../../../devnet/endWithParent";
+import { until } from "../until";
 import { plainEnvironment } from "./commandLine";
 
 const LAUNCHER = resolve(__dirname, "../../../tools/build/launch.cjs");
+const START_MS = 600_000;
 
 /** The program behind `npm start`, running in a process of its own. */
 export interface NpmStart {
@@ -23,18 +25,19 @@ export function npmStart(args: readonly string[]): NpmStart {
   });
   endWithParent(child);
   const lines: string[] = [];
-  const reader = createInterface(child.stdout).on("line", (line) => lines.push(line));
+  createInterface(child.stdout).on("line", (line) => lines.push(line));
   let hasExited = false;
   const exited = once(child, "close").then(() => (hasExited = true));
   return {
     pid: child.pid as number,
     async waitForLine(pattern) {
-      for (;;) {
+      const find = (): string | undefined => {
         const found = lines.find((line) => pattern.test(line));
-        if (found !== undefined) return found;
-        if (hasExited) throw new Error(`npm start exited without printing ${pattern}:\n${lines.join("\n")}`);
-        await Promise.race([once(reader, "line"), exited]);
-      }
+        if (found === undefined && hasExited)
+          throw new Error(`npm start exited without printing ${pattern}:\n${lines.join("\n")}`);
+        return found;
+      };
+      return until(`npm start prints ${pattern}`, find, { timeout: START_MS, details: () => lines.join("\n") });
     },
     async stop() {
       child.kill("SIGTERM");

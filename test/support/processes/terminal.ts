@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { until } from "../until";
 import { plainEnvironment } from "./commandLine";
 
 /** Only ends the wait for words that never come. */
@@ -21,12 +22,12 @@ export class Terminal {
   }
 
   async says(words: string): Promise<void> {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
-    while (!this.output.includes(words)) {
-      if ((this.shell.exitCode ?? this.shell.signalCode) !== null || signal.aborted)
-        throw new Error(`it does not say ${words}, but:\n${this.output}`);
-      await Promise.race([once(this.shell.stdout, "data", { signal }).catch(() => undefined), this.ended]);
-    }
+    const hasSaid = (): boolean => {
+      if (this.output.includes(words)) return true;
+      if ((this.shell.exitCode ?? this.shell.signalCode) === null) return false;
+      throw new Error(`it does not say ${words}, but:\n${this.output}`);
+    };
+    await until(`the terminal prints "${words}"`, hasSaid, { timeout: TIMEOUT_MS, details: () => this.output });
   }
 
   /** Ctrl-C: for everything that runs in it. */

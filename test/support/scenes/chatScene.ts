@@ -1,4 +1,4 @@
-import { EventEmitter, once } from "node:events";
+import { EventEmitter } from "node:events";
 import { join } from "node:path";
 import { Signature, Wallet } from "ethers";
 import { WebSocket } from "ws";
@@ -13,6 +13,7 @@ import { ChatLink } from "../../../sdk/chat/chatLink";
 import { openEventStorage } from "../../../services/nostr/storage/openEventStorage";
 import { nostrSettings } from "../../../services/nostr/nostrConfig";
 import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
+import { until } from "../until";
 import { NO_RPC } from "./nostrScene";
 
 const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
@@ -43,16 +44,12 @@ export async function openChat(
 ) {
   const [wallet, secret, emitter] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
   const account = wallet.address.toLowerCase();
-  const onChange = (): void => void emitter.emit("change");
   const onLine = (from: string, text: string): void => void emitter.emit("line", from, text);
-  const chat = new Chat({ ...realm, origin, account, secret, connect, onChange, onLine });
-  const until = async (holds: () => unknown): Promise<void> => {
-    while (!holds()) await once(emitter, "change");
-  };
+  const chat = new Chat({ ...realm, origin, account, secret, connect, onChange: () => undefined, onLine });
   const sign: SignBinding = async ({ domain, types, message }) =>
     Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized;
   chat.open();
-  await until(() => chat.state !== "connecting");
+  await until("the chat is connected", () => chat.state !== "connecting");
   const texts = () => chat.shown.filter(({ purpose }) => purpose === "text").map(({ text }) => text);
   return {
     chat,
@@ -61,8 +58,6 @@ export async function openChat(
     ownerKey,
     secret,
     emitter,
-    onChange,
-    until,
     sign,
     texts,
     close: () => chat.close(),
@@ -70,9 +65,12 @@ export async function openChat(
 }
 
 /** Connects under a key, without the rules of `Chat`. */
-export function rawLink(origin: string, secret: Uint8Array): Promise<ChatLink> {
-  return new Promise((resolve) => {
-    const handlers = { connect, onState: () => resolve(link), onFound() {}, onFriends() {}, onLine() {} };
-    const link: ChatLink = new ChatLink(origin, secret, handlers);
-  });
+export async function rawLink(origin: string, secret: Uint8Array): Promise<ChatLink> {
+  let hasState = false;
+  const onState = (): void => {
+    hasState = true;
+  };
+  const link = new ChatLink(origin, secret, { connect, onState, onFound() {}, onFriends() {}, onLine() {} });
+  await until("the link reports its state", () => hasState);
+  return link;
 }

@@ -1,7 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { Signature, Wallet } from "ethers";
 import { generateSecretKey } from "nostr-tools/pure";
-import { until } from "../../../devnet/site/passTime";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Chat } from "../../../sdk/chat/chat";
@@ -13,6 +12,7 @@ import { Table, type TableView } from "../../../sdk/site/table";
 import { tablesOffered } from "../../../sdk/site/tableSettings";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import { siteClient, type Route } from "../siteClient";
+import { LONG_WAIT, until } from "../until";
 
 /** The tic-tac-toe cells that each seat marks, by the number of moves that it has made. Seat 0 wins. */
 const CELLS = [
@@ -101,7 +101,7 @@ async function signUp(server: Server) {
 
 async function openChat({ chat, wallet }: Pupil): Promise<void> {
   chat.open();
-  await until("the connection to the chat", async () => chat.state === "unbound");
+  await until("the chat is connected", async () => chat.state === "unbound", LONG_WAIT);
   await chat.bind(
     async ({ domain, types, message }) =>
       Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized,
@@ -112,7 +112,11 @@ async function openChat({ chat, wallet }: Pupil): Promise<void> {
 async function greet({ chat, player }: Pupil, neighbor: Pupil): Promise<void> {
   await chat.send(await chat.befriend(neighbor.player.address), `Hello from ${player.address}`);
   const expected = `Hello from ${neighbor.player.address}`;
-  await until("the neighbor's message", async () => chat.shown.some(({ text }) => text === expected));
+  await until(
+    "the neighbor's message arrives",
+    async () => chat.shown.some(({ text }) => text === expected),
+    LONG_WAIT,
+  );
 }
 
 /** Finds a table in the lobby, and returns a function that plays its game until the payout. */

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { artifacts } from "hardhat";
 import { ZeroHash, keccak256, type BaseContract, type Wallet } from "ethers";
 import fastify from "fastify";
@@ -13,6 +12,7 @@ import { toJson } from "../../../runtime/json";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
 import type { QSCFactory, ReceiverMock } from "../../../typechain-types";
 import { LIMITS, deploy, deployGatewayFrom, signDigest } from "../contracts/crosschain";
+import { until } from "../until";
 import { testArtifacts } from "./deployment";
 import { Layer2, deployRollupFrom } from "../layer2/rollup";
 import { runIndexer, type ChainSettings } from "./runningIndexer";
@@ -29,8 +29,8 @@ export const addressOf = ({ target }: BaseContract): string => String(target).to
 class MiningProvider extends LocalProvider {
   override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
     const result = await super.send(method, params);
-    while (method === "eth_sendTransaction" && (await super.send("eth_getTransactionReceipt", [result])) === null)
-      await delay(5);
+    if (method === "eth_sendTransaction")
+      await until("the transaction is mined", () => super.send("eth_getTransactionReceipt", [result]));
     return result;
   }
 }

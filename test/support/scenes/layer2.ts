@@ -1,6 +1,5 @@
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import type { Deployment } from "../../../deploy/deployment";
 import type { FastifyInstance } from "fastify";
@@ -20,6 +19,7 @@ import { Store } from "../../../relayer/store/store";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { systemClock } from "../../../runtime/systemClock";
 import { accountOf } from "../localAccounts";
+import { until } from "../until";
 import { parts } from "./deployment";
 import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
 import { temporaryFolder } from "../temporaryFolder";
@@ -95,8 +95,9 @@ export async function startLayer2(
   await api.listen({ host: "127.0.0.1", port: 0 });
   const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
   working.catch(() => undefined);
-  while ((await contracts.rollup.head()).number === 0n) await Promise.race([working, delay(POLL_MS)]);
-  await untilTaking(sequencer.sequencer);
+  const hasPosted = async (): Promise<boolean> => (await contracts.rollup.head()).number > 0n;
+  await Promise.race([working, until("the first batch is posted", hasPosted)]);
+  await until("the sequencer accepts transactions", () => isTaking(sequencer.sequencer));
   return {
     url: `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`,
     async wait(seconds) {
@@ -114,13 +115,12 @@ export async function startLayer2(
   };
 }
 
-async function untilTaking(sequencer: { requireTaking(): void }): Promise<void> {
-  for (;;) {
-    try {
-      return sequencer.requireTaking();
-    } catch {
-      await delay(POLL_MS);
-    }
+function isTaking(sequencer: { requireTaking(): void }): boolean {
+  try {
+    sequencer.requireTaking();
+    return true;
+  } catch {
+    return false;
   }
 }
 

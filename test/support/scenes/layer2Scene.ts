@@ -11,8 +11,9 @@ import { L2Account } from "../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { DOMAIN, player } from "../layer2/ledger";
-import { MemoryChain, accountOf, fund, newDirectory, start, until, type StartOptions } from "../layer2/sequencer";
+import { MemoryChain, accountOf, fund, newDirectory, start, type StartOptions } from "../layer2/sequencer";
 import type { GameTerms } from "../../../sdk/layer2/terms";
+import { until } from "../until";
 
 export const VENUE = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract };
 
@@ -61,7 +62,10 @@ export async function withScene(
   try {
     const baseUrl = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}`;
     const api = new SequencerApi(baseUrl, fetch);
-    await until(async () => (await api.info()).pending.queue === 4n);
+    await until(
+      "the sequencer has consumed the four queue entries",
+      async () => (await api.info()).pending.queue === 4n,
+    );
     const [game] = await api.games();
     await play({
       baseUrl,

@@ -1,4 +1,3 @@
-import { EventEmitter, once } from "node:events";
 import { writeFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { WebSocket } from "ws";
@@ -45,12 +44,11 @@ export async function startWebBefore(folder: string, nostr: string, proxies: str
 
 /** Joins a relay, and records all that the visit gets and sends. */
 export function recordedVisit(origin: string) {
-  const emitter = new EventEmitter();
   const seen = { near: [] as readonly Visitor[], chat: [] as string[][], states: [] as boolean[] };
   const [got, sent, sockets] = [[] as string[], [] as string[], [] as WebSocket[]];
   const visit = joinRelay(origin, {
     connect(url) {
-      const socket = new WebSocket(url).on("message", (data) => emitter.emit("news", got.push(String(data))));
+      const socket = new WebSocket(url).on("message", (data) => got.push(String(data)));
       sockets.push(socket);
       const send = (text: string): void => socket.send(text, () => sent.push(text));
       return {
@@ -60,16 +58,15 @@ export function recordedVisit(origin: string) {
         addEventListener: socket.addEventListener.bind(socket),
       };
     },
-    onNear: (visitors) => emitter.emit("news", (seen.near = visitors)),
-    onChat: (from, text) => emitter.emit("news", seen.chat.push([from, text])),
-    onState: (isConnected) => emitter.emit("news", seen.states.push(isConnected)),
+    onNear(visitors) {
+      seen.near = visitors;
+    },
+    onChat: (from, text) => void seen.chat.push([from, text]),
+    onState: (isConnected) => void seen.states.push(isConnected),
   });
   return {
     ...{ visit, seen, got, sent, sockets, close: () => visit.close() },
     /** Hands the visit a frame, as a hostile relay would. */
     inject: (frame: unknown) => sockets.at(-1)?.emit("message", Buffer.from(JSON.stringify(frame)), false),
-    async until(holds: () => boolean): Promise<void> {
-      while (!holds()) await once(emitter, "news");
-    },
   };
 }

@@ -155,24 +155,3 @@ export class Operator {
     return this.events.filter((event) => event.kind === kind).length;
   }
 }
-
-/** Pauses between two polls of a condition. */
-const [SHORT_PAUSE_MS, LONG_PAUSE_MS] = [10, 250];
-
-/**
- * Waits until `condition` holds; throws with the text of `explain` after the time limit. Pauses four times as long as it
- * looks: looks at a chain take CPU time from the processes that it waits for.
- */
-export async function until(
-  condition: () => boolean | Promise<boolean>,
-  explain: () => string,
-  timeoutMs = 240_000,
-): Promise<void> {
-  const deadline = Date.now() + timeoutMs;
-  for (;;) {
-    const begun = performance.now();
-    if (await condition()) return;
-    if (Date.now() > deadline) throw new Error(explain());
-    await delay(Math.min(Math.max(SHORT_PAUSE_MS, 4 * (performance.now() - begun)), LONG_PAUSE_MS));
-  }
-}

@@ -11,7 +11,7 @@ import { startIndexer } from "../../../services/indexer/startIndexer";
 import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
 import { expectDeepEqual } from "../expectDeepEqual";
 import { temporaryFolder } from "../temporaryFolder";
-import { until as pollUntil } from "./operators";
+import { until } from "../until";
 
 const POLL_MS = 50;
 
@@ -53,14 +53,20 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
     return body as Value;
   }
   /** Polls a path until its answer is wanted. */
-  async function until<Value>(path: string, isWanted: (value: Value) => unknown): Promise<Value> {
+  async function untilResponse<Value>(
+    condition: string,
+    path: string,
+    isWanted: (value: Value) => unknown,
+  ): Promise<Value> {
     let body: unknown;
     const hasResponded = async (): Promise<boolean> => {
       const response = await request(path);
       body = await response.json();
       return response.ok && Boolean(isWanted(body as Value));
     };
-    await pollUntil(hasResponded, () => `${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
+    await until(condition, hasResponded, {
+      details: () => `${path} returns ${JSON.stringify(body)}: ${warnings.at(-1)}`,
+    });
     return get(path);
   }
   /**
@@ -71,13 +77,22 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
     const missing = (all: readonly IndexedChain[]): number =>
       all.reduce((sum, { read }, at) => sum + Math.max(0, (blocks[at] ?? -1) - (read?.block ?? -1)), 0);
     for (let before = Number.POSITIVE_INFINITY; ;) {
-      const all = await until<IndexedChain[]>("/chains", (now) => missing(now) < before);
+      const all = await untilResponse<IndexedChain[]>(
+        "the indexer reads more blocks",
+        "/chains",
+        (now) => missing(now) < before,
+      );
       before = missing(all);
       if (before === 0) return all;
     }
   }
   return {
-    ...{ url, warnings, request, get, until, reached },
+    url,
+    warnings,
+    request,
+    get,
+    until: untilResponse,
+    reached,
     async stop(): Promise<void> {
       if (end.signal.aborted) return;
       end.abort();

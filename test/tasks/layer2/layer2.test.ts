@@ -1,6 +1,5 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
@@ -18,6 +17,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { questEvidence } from "../../../sdk/layer2/questEvidence";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { sessionContext } from "../../../sdk/layer2/terms";
+import { until } from "../../support/until";
 
 /** Accounts of the local network. */
 const [ALICE, BOB, CAROL, DAVE, ERIN, STAKER] = ["10", "11", "12", "13", "14", "15"] as const;
@@ -55,9 +55,9 @@ describe("tasks of layer 2", () => {
   const holderOf = async (account: string): Promise<L2Holder> =>
     (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
   const finalize = async (leaf: number): Promise<void> => {
-    await until(() => api.proof(leaf, "posted"));
+    await until("the withdrawal is posted", () => api.proof(leaf, "posted"));
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
-    await until(() => api.proof(leaf, "final"));
+    await until("the withdrawal is final", () => api.proof(leaf, "final"));
   };
   const balanceOf = async (account: string, asset = 0): Promise<bigint> => {
     const accounts = await api.accountsOf((await address(account)).toLowerCase());
@@ -217,7 +217,7 @@ describe("tasks of layer 2", () => {
       expect(turn).to.equal(0);
       expect(await errorMessageOf(run(fixture.file, "layer2:force", { signed: `${signed}00` }))).to.contain("--signed");
       await run(fixture.file, "layer2:force", { from: DAVE, signed });
-      await until(async () => (await play(BOB, session, { show: true })).turn === 1 || undefined);
+      await until("it is Bob's turn", async () => (await play(BOB, session, { show: true })).turn === 1);
     });
 
     it("shows a session to whoever looks, without joining it", async () => {
@@ -279,7 +279,7 @@ describe("tasks of layer 2", () => {
     it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
       const [owner, newOwner] = [await address(ERIN), Wallet.createRandom().address];
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
-      const all = await until(async () => {
+      const all = await until("all 40 accounts are listed", async () => {
         const found = await ask<readonly L2Holder[]>("layer2:accounts", ERIN);
         return found.length === 40 ? found : undefined;
       });
@@ -320,7 +320,7 @@ describe("tasks of layer 2", () => {
       await own.setApprovalForAll(vault, true);
       const { index, owner } = await holderOf(CAROL);
       await client.depositItems(developer, id, 4n, owner, index);
-      await until(async () => (await api.itemsOf(index)).leaves[0]);
+      await until("the item arrives on layer 2", async () => (await api.itemsOf(index)).leaves[0]);
       item = `${id}`;
     });
 
@@ -384,7 +384,7 @@ describe("tasks of layer 2", () => {
       const to = Wallet.createRandom().address;
       expect(await rejected("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
       const [exit = 0] = (await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.01", to })).exits;
-      await until(() => api.proof(exit, "posted"));
+      await until("the withdrawal is posted", () => api.proof(exit, "posted"));
       await ask("layer2:fill-exit", DAVE, { exit: `${exit}` });
       expect(await ethers.provider.getBalance(to)).to.equal(parseEther("0.09"));
       await finalize(exit);
@@ -410,7 +410,7 @@ describe("tasks of layer 2", () => {
       );
       for (const each of [join, ...moves]) await client.force(alice, each, undefined, sessionContext(shown));
       await client.force(alice, { kind: "SessionSettle", session });
-      const evidence = await until(() => questEvidence(api, shown, 0));
+      const evidence = await until("the quest's evidence is available", () => questEvidence(api, shown, 0));
       await layer2.wait(await rollup.CHALLENGE_SECONDS());
       expect(await fixture.deployment.games!.quests.recordLayer2Session.staticCall(evidence)).to.equal(shown.opening);
     });
@@ -455,10 +455,10 @@ describe("tasks of layer 2", () => {
       const { developer } = await fixture.deployment.games!.registry.gameOf(TIC_TAC_TOE);
       await ask("layer2:list-game", ALICE, { game: "2" });
       expect(await run(fixture.file, "game:retire", { from: developer, game: "2" })).to.deep.equal([]);
-      await until(async () => (await api.games())[1]);
+      await until("the second game is listed", async () => (await api.games())[1]);
       expect(await ask("layer2:close-game", DAVE, { game: "2" })).to.have.length(1);
       expect(await ask("game:retire", developer, { game: TIC_TAC_TOE })).to.have.length(1);
-      await until(async () => (await api.games()).every(({ retired }) => retired === 1) || undefined);
+      await until("all games are retired", async () => (await api.games()).every(({ retired }) => retired === 1));
       expect(await rejected("layer2:play", ALICE, { game: TIC_TAC_TOE })).to.contain("retired");
       expect(await rejected("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
     });
@@ -467,7 +467,9 @@ describe("tasks of layer 2", () => {
       const [{ guardian, multisig }, { games, accessManager }] = [await parts(), fixture.deployment];
       const [game, registry] = [{ game: "3" }, games!.registry];
       const shows = (retired: number) =>
-        until(async () => (await api.games()).find((each) => each.gameId === 3n && each.retired === retired));
+        until(`the game's retired flag is ${retired}`, async () =>
+          (await api.games()).find((each) => each.gameId === 3n && each.retired === retired),
+        );
       await ask("layer2:list-game", ALICE, game);
       await shows(0);
       await registry.connect(guardian).retireUnsafe(3);
@@ -484,14 +486,3 @@ describe("tasks of layer 2", () => {
     });
   });
 });
-
-const TIMEOUT_MS = 240_000;
-
-/** Looks until there is something; the sequencer sees a moment later what layer 1 has. */
-async function until<Result>(look: () => Promise<Result | undefined>): Promise<Result> {
-  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await delay(50)) {
-    const found = await look();
-    if (found !== undefined) return found;
-  }
-  throw new Error("it has not come");
-}

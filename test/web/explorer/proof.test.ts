@@ -52,6 +52,7 @@ import { player } from "../../support/layer2/ledger";
 import { postPlayedBatches } from "../../support/layer2/playedBatch";
 import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
 import { runIndexer } from "../../support/scenes/runningIndexer";
+import { until } from "../../support/until";
 
 /** Changes that a lying server makes to its answers, in place. */
 interface Lies {
@@ -380,8 +381,10 @@ describe("Proofs in the browser", () => {
       burst.send(home.gateway, interoperableAddress(31_338n, DELIVERER), "0x", [ATTRIBUTE.gasLimit(1n)], 260),
     );
     const last = await scene.lastId(home);
-    do await scene.deliver(last, home);
-    while ((await scene.message(last)).status === "sent");
+    await until("the last message is delivered", async () => {
+      await scene.deliver(last, home);
+      return (await scene.message(last)).status !== "sent";
+    });
     expect((await scene.indexer.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
     for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
       expect(await prove(id)).to.deep.equal(CONSISTENT);
@@ -391,7 +394,11 @@ describe("Proofs in the browser", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
       await scene.settle();
-      const batch = await scene.indexer.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      const batch = await scene.indexer.until<IndexedBatch>(
+        "the batch is executed",
+        `/batches/${hash}`,
+        ({ execution }) => execution,
+      );
       lies.batch?.(batch);
       return replayBatch(proverOf(lies, trust), batch);
     }

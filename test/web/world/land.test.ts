@@ -1,9 +1,9 @@
-import { effect } from "@preact/signals";
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { around, isClaimable, parseCell } from "../../../web/src/features/world/land/grid";
 import { Land } from "../../../web/src/features/world/land/land";
 import { KIT } from "../../../web/src/features/world/models/kit";
+import { until } from "../../support/until";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 
@@ -21,8 +21,6 @@ describe("Land", () => {
     Object.fromEntries(
       [...land.contents.value].map(([key, { problem, parts }]) => [key, problem?.code ?? parts?.length !== 0]),
     );
-  const until = (holds: () => boolean): Promise<void> =>
-    new Promise((resolve) => effect(() => void (holds() && resolve())));
 
   it("leaves each bad parcel empty with its reason, and its neighbours whole [WORLD-6]", async () => {
     const oak = host.pin(KIT.oak);
@@ -34,24 +32,27 @@ describe("Land", () => {
     host.build(1, -1, [{ ...oak, size: 2 ** 22 }, oak]);
     host.build(2, 2, [oak]);
     land = new Land([host.origin], { x: 0, y: 0 });
-    await until(() => land.contents.value.size === 7);
+    await until("all seven parcels are loaded", () => land.contents.value.size === 7);
     expect(states()).to.deep.equal({
       ...{ "0,1": "WRONG_SIZE", "1,0": "BOX", "-1,0": "FILE_MISSING", "0,-1": "NOT_A_SCENE" },
       ...{ "1,1": "BLOCKED", "1,-1": "BYTES", "2,2": true },
     });
     // A builder uploads after its transaction.
     host.pin(KIT.pond);
-    await until(() => states()["-1,0"] === true);
+    await until("the parcel with the late file is loaded", () => states()["-1,0"] === true);
   });
 
   it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others [WORLD-8]", async () => {
     const oak = host.pin(KIT.oak);
     for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
     land = new Land([host.origin], { x: 20, y: 0 });
-    await until(() => land.contents.value.size === 25);
+    await until("25 parcels are loaded", () => land.contents.value.size === 25);
     expect(host.asked.slice(1, 4)).to.include(`/ipfs/${host.parcels.get("20,0")?.scene?.cid}`);
     land.moveTo({ x: 21, y: 0 });
-    await until(() => land.contents.value.size === 25 && land.contents.value.has("23,2"));
+    await until(
+      "the parcels around the new position are loaded",
+      () => land.contents.value.size === 25 && land.contents.value.has("23,2"),
+    );
     expect([...land.contents.value.keys()]).to.have.members(around({ x: 21, y: 0 }, 2).map(({ x, y }) => `${x},${y}`));
     expect(host.asked.filter((path) => path.startsWith("/ipfs/"))).to.have.lengthOf(25 + 5 + 1);
   });
@@ -60,10 +61,10 @@ describe("Land", () => {
     const locked = fileIdOf(Buffer.from("sealed"));
     host.build(1, 0, [{ ...locked, lock: { item: "7", keyServer: "ab".repeat(32) } }]);
     land = new Land([host.origin], { x: 1, y: 0 });
-    await until(() => land.contents.value.get("1,0")?.locked?.length === 1);
+    await until("the parcel's locked model is listed", () => land.contents.value.get("1,0")?.locked?.length === 1);
     land.given.set(`${locked.cid} ${locked.size}`, KIT.oak);
     land.reload({ x: 1, y: 0 });
-    await until(() => states()["1,0"] === true);
+    await until("the opened model is loaded", () => states()["1,0"] === true);
     expect(land.contents.value.get("1,0")?.locked).to.deep.equal([]);
     expect(host.asked).not.to.include(`/ipfs/${locked.cid}`);
   });

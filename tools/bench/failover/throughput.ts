@@ -2,7 +2,7 @@ import { submit } from "../../../test/support/failover/load";
 import type { ReplicatedPostgres } from "../../../test/support/failover/replicatedPostgres";
 import { PLAYERS, startSeededRollup, type SeededRollup } from "../../../test/support/failover/seededRollup";
 import { startSequencerNode, type SequencerNode } from "../../../test/support/failover/sequencerNode";
-import { until } from "../../../test/support/scenes/operators";
+import { LONG_WAIT, until } from "../../../test/support/until";
 
 const CLIENTS = 8;
 const IN_REQUEST = 128;
@@ -22,7 +22,7 @@ class Flooded {
   /** Returns the acknowledged transfers per second. It resolves only when the process is idle again. */
   async round(transfers: number): Promise<number> {
     const { rollup, node, nonces } = this;
-    await until(() => node.serves("/rollup"), node.output);
+    await until("the sequencer serves clients", () => node.serves("/rollup"), { ...LONG_WAIT, details: node.output });
     const requests = Math.ceil(transfers / CLIENTS / IN_REQUEST);
     const requestOf = (client: number): Buffer[] =>
       Array.from({ length: IN_REQUEST }, (_, at) => {
@@ -35,7 +35,11 @@ class Flooded {
     const began = performance.now();
     const last = Math.max(...(await Promise.all(signed.map((own) => this.send(own)))));
     const seconds = (performance.now() - began) / 1_000;
-    await until(async () => (await node.metric("relayer_rollup_batch", 'state="applied"')) >= last, node.output);
+    await until(
+      "the last batch is applied",
+      async () => (await node.metric("relayer_rollup_batch", 'state="applied"')) >= last,
+      { ...LONG_WAIT, details: node.output },
+    );
     return Math.round((CLIENTS * requests * IN_REQUEST) / seconds);
   }
 

@@ -15,17 +15,14 @@ import { SnapshotFiles } from "../../../../relayer/layer2/follower/snapshots/sna
 import { Store } from "../../../../relayer/store/store";
 import { systemClock } from "../../../../runtime/systemClock";
 import { crypto } from "../../../support/layer2/ledger";
-import { until } from "../../../support/scenes/operators";
 import { PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { ALICE, BOB, openScene, type Scene } from "../../../support/layer2/lies";
 import { InProcessReader } from "../../../support/layer2/adversary";
 import { PeerList } from "../../../../relayer/role/peerList";
 import { RelayerError } from "../../../../runtime/errors";
+import { until } from "../../../support/until";
 
-const TIMEOUT_MS = 240_000;
-
-describe("a new node of a rollup", function () {
-  this.timeout(3 * TIMEOUT_MS);
+describe("a new node of a rollup", () => {
   let directory: string;
 
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "node-"))));
@@ -62,7 +59,11 @@ describe("a new node of a rollup", function () {
     const said = (): string =>
       events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join();
     // The snapshot is written in the same poll, after the step.
-    await until(() => runner.node?.replica.at.hash === hash && runner.node.isCurrent, said, TIMEOUT_MS);
+    await until(
+      "the node has caught up with the latest batch",
+      () => runner.node?.replica.at.hash === hash && runner.node.isCurrent,
+      { details: said },
+    );
     ending.abort();
     await running;
     await store.close();

@@ -3,8 +3,8 @@ import { Wallet, parseEther } from "ethers";
 import type { Browser, Locator, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestFunds } from "../../../../devnet/site/faucet";
-import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
+import { LONG_WAIT, until } from "../../../support/until";
 import { audit } from "../audit";
 import { SLOW, act, button, link, open, pay, region, seeInInbox, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -17,14 +17,18 @@ const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.ge
 async function reloadFor(wanted: Locator): Promise<Locator> {
   // Each attempt waits longer, because on a busy machine every attempt could exceed a fixed limit.
   let attempts = 0;
-  await until(`${wanted}`, async () => {
-    await wanted.page().reload();
-    await region(wanted.page(), "Your maximum loss").waitFor(SLOW);
-    return wanted.waitFor({ timeout: ++attempts * 1_000 }).then(
-      () => true,
-      () => false,
-    );
-  });
+  await until(
+    `the page shows ${wanted}`,
+    async () => {
+      await wanted.page().reload();
+      await region(wanted.page(), "Your maximum loss").waitFor(SLOW);
+      return wanted.waitFor({ timeout: ++attempts * 1_000 }).then(
+        () => true,
+        () => false,
+      );
+    },
+    LONG_WAIT,
+  );
   return wanted;
 }
 

@@ -3,8 +3,8 @@ import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS } from "../../../../devnet/network";
-import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
+import { until } from "../../../support/until";
 import { audit } from "../audit";
 import { SLOW, act, button, delegate, link, open, pay, region, see, useWallet } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -77,7 +77,7 @@ describe("A holder who governs", () => {
     expect([...(await governor!.proposalVotes(id))]).to.deep.equal([parseEther("8000"), parseEther("10000"), 0n]);
 
     await passSeconds(rules.votingPeriodSeconds + rules.extensionSeconds);
-    await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);
+    await until("the keeper queues the proposal", async () => (await governor!.proposalEta(id)) !== 0n, SLOW);
     await passSeconds(rules.delaySeconds + 1n);
     await page.getByText("This proposal was executed.").waitFor(SLOW);
     await audit(page, "govern-executed");

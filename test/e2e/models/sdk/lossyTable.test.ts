@@ -5,6 +5,7 @@ import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { heapOf, take } from "../../../support/games/countdown";
 import { DEPOSIT, channelOf, join, type Party } from "../../../support/games/channelPlayers";
+import { until } from "../../../support/until";
 
 /** Lost messages are repeated quickly here. */
 const REPEAT_MS = 2;
@@ -57,9 +58,9 @@ async function lossyTable(isLost: (text: string, sender: number) => boolean): Pr
 
 /** Resolves when all have the same state, to which the condition applies. */
 async function agreed(clients: readonly Client[], isMet: (client: Client) => boolean): Promise<void> {
-  while (!clients.every((client) => client.state.version === clients[0]?.state.version && isMet(client))) {
-    await new Promise((resolve) => setImmediate(resolve));
-  }
+  await until("all clients agree on the expected state", () =>
+    clients.every((client) => client.state.version === clients[0]?.state.version && isMet(client)),
+  );
 }
 
 async function codeOf(work: Promise<unknown>): Promise<string> {

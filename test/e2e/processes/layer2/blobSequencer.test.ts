@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { until } from "../../../support/scenes/operators";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
+import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 import { player } from "../../../support/layer2/ledger";
 
@@ -42,7 +42,10 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     const account = await sequencer.player(0);
     const receipt = await account.transfer(leafOf.balance(0), leafOf.balance(1), PAYMENT, EXPECTED);
     expect(receipt.nonce).to.equal(0n);
-    await until(() => endpoint.count("eth_sendRawTransaction") > 0, sequencer.said);
+    await until("the sequencer sends a transaction", () => endpoint.count("eth_sendRawTransaction") > 0, {
+      ...LONG_WAIT,
+      details: sequencer.said,
+    });
     await sequencer.kill();
     expect((await rollup.head()).number).to.equal(2n);
     endpoint.set();
@@ -59,7 +62,10 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
       keys.sequencer.address,
       1,
     ]);
-    await until(async () => (await sequencer.api.info()).posted === 3n, sequencer.said);
+    await until("batch 3 is posted", async () => (await sequencer.api.info()).posted === 3n, {
+      ...LONG_WAIT,
+      details: sequencer.said,
+    });
     expect((await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED)).nonce).to.equal(1n);
   });
 });

@@ -17,7 +17,6 @@ import { RollupClient } from "../../../../sdk/layer2/rollupClient";
 import type { LeafEvidence, PostedBatch } from "../../../../sdk/layer2/sequencerApi";
 import { scripted } from "../../../support/contracts/gamesFixture";
 import { NEVER, OPEN_TABLE, crypto } from "../../../support/layer2/ledger";
-import { until } from "../../../support/scenes/operators";
 import { InProcessReader, KeyedTxManager } from "../../../support/layer2/adversary";
 import { PARAMS } from "../../../support/layer2/rollup";
 import {
@@ -33,6 +32,7 @@ import {
   withdraw,
   type VaultFixture,
 } from "../../../support/layer2/vault";
+import { LONG_WAIT, until } from "../../../support/until";
 
 const [alice, bob, carol, dave, erin] = [somebody(10), somebody(11), somebody(12), somebody(13), somebody(14)];
 const FUNDS = 10_000_000n;
@@ -116,10 +116,10 @@ class Anybody {
       challenger: { txManager: new KeyedTxManager(address, signer, store), payout: address, freezes: true },
     });
     const node = new Anybody(fixture, store, runner, events);
-    await until(
-      () => runner.node?.at?.head.frozen === true,
-      () => events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join(),
-    );
+    await until("the node sees that the rollup is frozen", () => runner.node?.at?.head.frozen === true, {
+      ...LONG_WAIT,
+      details: () => events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join(),
+    });
     return node;
   }
 
@@ -233,10 +233,7 @@ describe("a layer 2 that nobody serves any more", () => {
     const { number } = bankOf.layer2.latest.batch;
     // The follower may see the frozen rollup before the challenger has its receipt.
     const freeze = (): FollowerEvent | undefined => node.events.find(({ kind }) => kind === "freeze_sent");
-    await until(
-      () => freeze() !== undefined,
-      () => "the challenger has not reported the freeze",
-    );
+    await until("the challenger reports the freeze", () => freeze() !== undefined, LONG_WAIT);
     expect(freeze()).to.include({ number });
     expect((await rollup.head()).frozen).to.equal(true);
     expect((await rollup.posterOf(stranger)).bond).to.equal(0n);

@@ -15,7 +15,7 @@ import { LOAD_PLAYERS, Load } from "../../../support/failover/load";
 import { ReplicatedPostgres } from "../../../support/failover/replicatedPostgres";
 import { PLAYERS, startSeededRollup, type SeededRollup } from "../../../support/failover/seededRollup";
 import type { SequencerNode } from "../../../support/failover/sequencerNode";
-import { until } from "../../../support/scenes/operators";
+import { LONG_WAIT, until } from "../../../support/until";
 
 const DATABASE = "sequencer";
 /** So small that the log gets a checkpoint every few batches, and is pruned while the standby follows it. */
@@ -63,7 +63,10 @@ describe("Sequencer failover", () => {
     load = new Load({ rollup, url: first.url, nodes: [first], describe: explain });
     await load.untilServed();
     expect(await lendAll(lenders.onFiles, first)).to.equal("OK");
-    await until(() => first.output().includes("checkpoint written"), explain);
+    await until("the first sequencer writes a checkpoint", () => first.output().includes("checkpoint written"), {
+      ...LONG_WAIT,
+      details: explain,
+    });
     cluster.configure(first);
     const whileRunning = await command(first, "move-to-postgres");
     await load.untilServed();
@@ -169,7 +172,10 @@ describe("Sequencer failover", () => {
       (await database.query<{ first: string }>("select min(position) as first from sequencer_frames", DATABASE))[0];
     await cluster.roles();
     const before = await oldest();
-    await until(async () => (await oldest())?.first !== before?.first, explain);
+    await until("the oldest frames are pruned", async () => (await oldest())?.first !== before?.first, {
+      ...LONG_WAIT,
+      details: explain,
+    });
     await failOver(cluster, load, {
       begin: (leader) => cluster.linksOf(leader).chain.partition(),
       end: (leader) => cluster.linksOf(leader).chain.heal(),
@@ -181,7 +187,12 @@ describe("Sequencer failover", () => {
     await cluster.roles();
     expect(await logDatabaseWarnings(database.urlOf(DATABASE))).to.deep.equal([]);
     const waiting = "select from pg_stat_activity where wait_event = 'SyncRep'";
-    await database.failOver(() => until(async () => (await database.query(waiting)).length > 1, explain));
+    await database.failOver(() =>
+      until("two writes wait for the replica", async () => (await database.query(waiting)).length > 1, {
+        ...LONG_WAIT,
+        details: explain,
+      }),
+    );
     await load.untilServed();
     expect(await verdict()).to.deep.equal(ALL_KEPT);
     for (const node of cluster.nodes) expect(await node.metric("relayer_l2_log_frames_lost_total")).to.equal(0);
@@ -196,10 +207,16 @@ describe("Sequencer failover", () => {
     cluster.linksOf(leader).chain.partition();
     await database.failOver(async () => {
       const count = load.receipts.length;
-      await until(() => load.receipts.length > count + 100, explain);
+      await until("the players get 100 more receipts", () => load.receipts.length > count + 100, {
+        ...LONG_WAIT,
+        details: explain,
+      });
     });
     const reports = () => Promise.all(cluster.nodes.map((node) => node.metric("relayer_l2_log_frames_lost_total")));
-    await until(async () => (await reports()).some((count) => count > 0), explain);
+    await until("a sequencer reports lost frames", async () => (await reports()).some((count) => count > 0), {
+      ...LONG_WAIT,
+      details: explain,
+    });
 
     // The operator follows the runbook, and other players fill the batches that the lost receipts refer to.
     await Promise.all(cluster.nodes.map((node) => node.kill()));

@@ -8,7 +8,6 @@ import { createKzg } from "../../../../relayer/layer2/kzg/kzg";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
 import { accountOf } from "../../../support/localAccounts";
-import { until } from "../../../support/scenes/operators";
 import {
   Layer2,
   PARAMS,
@@ -18,6 +17,7 @@ import {
   type RollupFixture,
 } from "../../../support/layer2/rollup";
 import { writeRollupDeployment } from "../../../support/deploymentFile";
+import { LONG_WAIT, until } from "../../../support/until";
 
 /** Longer than any step takes on a busy machine. */
 const TIMEOUT_MS = 240_000;
@@ -86,13 +86,13 @@ describe("a challenger process over anvil", function () {
     const { rollup, sequencer } = fixture;
     // Waits for the log: anvil shows the state of a block that it is mining before it has its logs.
     const logs = () => rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
-    await until(async () => (await logs()).length > 0, said);
+    await until("the fraud is proven", async () => (await logs()).length > 0, { ...LONG_WAIT, details: said });
     const [log] = await logs();
     expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
     expect(log?.args.slice(2)).to.deep.equal([await sequencer.getAddress(), prover.address, PARAMS.bond / 2n]);
     expect((await rollup.head()).number).to.equal(posted.batch.number - 1n);
     const isPaid = async (): Promise<boolean> => (await provider.getBalance(PAYOUT)) === (rewards * PARAMS.bond) / 2n;
-    await until(isPaid, said);
+    await until("the prover's reward is paid", isPaid, { ...LONG_WAIT, details: said });
     layer2.forgetFrom(posted);
   }
 

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { SOCKET } from "../../../../relayer/layer2/sequencer/api/requestMessages";
-import { until } from "../../../support/scenes/operators";
 import { generator } from "../../../support/random";
+import { LONG_WAIT, until } from "../../../support/until";
 import {
   Layer1Process,
   NEVER_MS,
@@ -104,17 +104,14 @@ describe("a sequencer process that is killed, or started twice", function () {
         "while its batch waits for a block",
         async () => {
           await node.rpc("evm_setIntervalMining", [0]);
-          await until(posting, () => "no batch was sent");
+          await until("a batch is sent", posting, LONG_WAIT);
         },
       ],
       [
         "just when its batch is mined",
         async () => {
           const before = await head();
-          await until(
-            async () => (await head()) > before,
-            () => "no batch was mined",
-          );
+          await until("a batch is mined", async () => (await head()) > before, LONG_WAIT);
         },
       ],
     ];
@@ -125,10 +122,7 @@ describe("a sequencer process that is killed, or started twice", function () {
       const before = payments.total;
       const sending = payments.send(sequencer, SENDERS, ending.signal);
       await Promise.race([
-        until(
-          () => payments.total > before + 10n,
-          () => `nothing was taken ${when}`,
-        ),
+        until(`the sequencer accepts ten more payments ${when}`, () => payments.total > before + 10n, LONG_WAIT),
         sending,
       ]);
       await come();
@@ -156,18 +150,31 @@ describe("a sequencer process that is killed, or started twice", function () {
       await layer1.taking(sequencer);
       const [ending, before] = [new AbortController(), payments.total];
       const sending = payments.send(sequencer, SENDERS, ending.signal);
-      await Promise.race([until(() => payments.total > before + 10n, sequencer.said), sending]);
+      await Promise.race([
+        until("the sequencer accepts ten more payments", () => payments.total > before + 10n, {
+          ...LONG_WAIT,
+          details: sequencer.said,
+        }),
+        sending,
+      ]);
       await happens().finally(() => ending.abort());
       await sending;
     };
 
     await payWhile(async () => {
       writeFileSync(fileOf(FAULT.block), "");
-      await until(() => existsSync(fileOf(FAULT.blocked)), sequencer.said);
+      await until("the sequencer's thread is blocked", () => existsSync(fileOf(FAULT.blocked)), {
+        ...LONG_WAIT,
+        details: sequencer.said,
+      });
       for (const path of ["/health", "/metrics", "/rollup/certificates?after=0", "/rollup/entries?from=0&limit=1"]) {
         expect((await get(path)).status, path).to.equal(200);
       }
-      await until(async () => (await (await get("/ready")).text()).includes("layer 2:"), sequencer.said);
+      await until(
+        "the readiness report names layer 2",
+        async () => (await (await get("/ready")).text()).includes("layer 2:"),
+        { ...LONG_WAIT, details: sequencer.said },
+      );
       expect((await get("/rollup/progress")).status).to.equal(503);
       writeFileSync(fileOf(FAULT.crash), "");
       rmSync(fileOf(FAULT.block));
@@ -177,18 +184,21 @@ describe("a sequencer process that is killed, or started twice", function () {
         .said()
         .split("\n")
         .filter((line) => line.includes("by a test")).length;
-    await until(() => crashes() === 1, sequencer.said);
+    await until("the first crash is logged", () => crashes() === 1, { ...LONG_WAIT, details: sequencer.said });
     await payWhile(async () => {
       const socket = new WebSocket(`${sequencer.url.replace("http", "ws")}${SOCKET.path}`);
       const news: { readonly event?: string }[] = [];
       socket.on("message", (text) => news.push(JSON.parse(String(text)) as object));
       await once(socket, "open");
       socket.send(JSON.stringify({ id: 1, subscribe: { batches: true } }));
-      await until(() => news.some(({ event }) => event === "batch"), sequencer.said);
+      await until("the subscriber is told of a batch", () => news.some(({ event }) => event === "batch"), {
+        ...LONG_WAIT,
+        details: sequencer.said,
+      });
       writeFileSync(fileOf(FAULT.crash), "");
       // Its subscription is lost with the thread: it is told to connect again.
       expect((await once(socket, "close"))[0]).to.equal(1_012);
-      await until(() => crashes() === 2, sequencer.said);
+      await until("the second crash is logged", () => crashes() === 2, { ...LONG_WAIT, details: sequencer.said });
     });
     await payWhile(async () => undefined);
 
@@ -196,10 +206,17 @@ describe("a sequencer process that is killed, or started twice", function () {
     expect(sequencer.isRunning()).to.equal(true);
     // The probe has reached the new thread, so timeouts run again.
     const probed = JSON.stringify({ origin: sequencer.url });
-    await until(async () => (await (await get("/timeouts")).text()) === probed, sequencer.said);
+    await until(
+      "the timeout status names the sequencer's origin",
+      async () => (await (await get("/timeouts")).text()) === probed,
+      { ...LONG_WAIT, details: sequencer.said },
+    );
     expect(await (await get("/metrics")).text()).to.match(/relayer_rejections_total\{part="layer 2 thread".*\} 2\n/);
     await sequencer.stop();
-    await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said);
+    await until("the sequencer logs exit code 0", () => sequencer.said().includes('"exitCode":0'), {
+      ...LONG_WAIT,
+      details: sequencer.said,
+    });
   });
 
   it("acknowledges nothing beside another one with its key until a takeover is confirmed, and posts on SIGTERM", async () => {
@@ -210,12 +227,21 @@ describe("a sequencer process that is killed, or started twice", function () {
       const ending = new AbortController();
       const before = payments.count(sender);
       const sending = payments.send(sequencer, [sender], ending.signal);
-      await Promise.race([until(() => payments.count(sender) > before, sequencer.said), sending]);
+      await Promise.race([
+        until("the sequencer accepts a payment", () => payments.count(sender) > before, {
+          ...LONG_WAIT,
+          details: sequencer.said,
+        }),
+        sending,
+      ]);
       ending.abort();
       await sending;
     };
-    const stopped = (sequencer: SequencerProcess): Promise<void> =>
-      until(() => sequencer.said().includes("FOREIGN_BATCH"), sequencer.said);
+    const stopped = (sequencer: SequencerProcess) =>
+      until("the sequencer reports FOREIGN_BATCH", () => sequencer.said().includes("FOREIGN_BATCH"), {
+        ...LONG_WAIT,
+        details: sequencer.said,
+      });
 
     const slow = await layer1.sequencer({ name: "slow", key: keys.sequencer, ageMs: NEVER_MS });
     await layer1.taking(slow);
@@ -226,7 +252,7 @@ describe("a sequencer process that is killed, or started twice", function () {
         .sequencer({ name: "quick", key: keys.sequencer, ageMs: 50, hasNoLog: true, ...choice })
         .catch((error: Error) => error);
       const said = (): string => (started instanceof Error ? started.message : started.said());
-      await until(() => said().includes(code), said);
+      await until(`the sequencer reports ${code}`, () => said().includes(code), { ...LONG_WAIT, details: said });
       if (!(started instanceof Error)) await started.kill();
     };
     await refuses("LOG_LOCKED", { name: "twin", folder: "slow" });

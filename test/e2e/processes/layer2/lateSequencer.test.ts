@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { HOUR, PARAMS } from "../../../support/layer2/rollup";
-import { until } from "../../../support/scenes/operators";
+import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 
 describe("a sequencer that starts long after the deployment", function () {
@@ -14,13 +14,13 @@ describe("a sequencer that starts long after the deployment", function () {
     const { fixture, layer2, keys } = layer1;
     await layer1.pass(PARAMS.openSeconds + PARAMS.challengeSeconds + HOUR);
     const challenger = await layer1.observer(keys.other);
-    await until(
-      () => challenger.runner.node?.isCurrent === true,
-      () => "the challenger has not polled",
-    );
+    await until("the challenger has caught up", () => challenger.runner.node?.isCurrent === true, LONG_WAIT);
 
     const sequencer = await layer1.sequencer({ name: "late", key: keys.sequencer, ageMs: 50 });
-    await until(async () => (await fixture.rollup.head()).number > 0n, sequencer.said);
+    await until("the first batch is posted", async () => (await fixture.rollup.head()).number > 0n, {
+      ...LONG_WAIT,
+      details: sequencer.said,
+    });
     await layer2.deposit(0, 1_000n);
     await challenger.sees(leafOf.balance(0), "Balance", ({ amount }) => amount === 1_000n);
     expect(challenger.events.filter(({ kind }) => kind === "freeze_sent")).to.deep.equal([]);

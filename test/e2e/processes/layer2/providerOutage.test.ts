@@ -4,7 +4,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint"
 import { nodeRpc } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import { player } from "../../../support/layer2/ledger";
-import { until } from "../../../support/scenes/operators";
+import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 
 const EXPECTED = { receiver: hexlify(player(1).address), asset: 0 };
@@ -38,7 +38,10 @@ describe("a sequencer with two RPC providers, on a chain with BSC's votes", func
       down.set({ kind: "status", status: 502 });
       const { nonce } = await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED);
       expect(nonce).to.equal(BigInt(index));
-      await until(async () => (await sequencer.api.info()).posted >= 3n + BigInt(index), sequencer.said);
+      await until("the next batch is posted", async () => (await sequencer.api.info()).posted >= 3n + BigInt(index), {
+        ...LONG_WAIT,
+        details: sequencer.said,
+      });
       down.set();
     }
   });

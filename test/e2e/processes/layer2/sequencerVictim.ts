@@ -1,6 +1,7 @@
 import { writeSync } from "node:fs";
 import type { LeafOf } from "../../../../protocol/layer2/ledger/leaves";
-import { MemoryChain, accountOf, balanceOf, fund, signed, start, until } from "../../../support/layer2/sequencer";
+import { MemoryChain, accountOf, balanceOf, fund, signed, start } from "../../../support/layer2/sequencer";
+import { LONG_WAIT, until } from "../../../support/until";
 
 /** Players that send, each its own transfers in order. */
 export const SENDERS = 4;
@@ -22,7 +23,7 @@ async function main(): Promise<void> {
   const chain = new MemoryChain();
   fund(chain, SENDERS + 1, FUNDS);
   const { sequencer } = await start(chain, process.argv[2] as string, { send: false, maxUnposted: 1_000_000 });
-  await until(() => sequencer.state?.leaf(balanceOf(SENDERS)) !== undefined);
+  await until("the deposits are credited", () => sequencer.state?.leaf(balanceOf(SENDERS)) !== undefined, LONG_WAIT);
   const players = Array.from({ length: SENDERS }, (_, number) => number);
   const nonceOf = (number: number): bigint => (sequencer.state?.leaf(accountOf(number)) as LeafOf<"Account">).nonce;
   const found: Found = {

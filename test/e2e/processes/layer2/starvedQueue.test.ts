@@ -3,9 +3,9 @@ import { hexlify } from "ethers";
 import { encodeTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import { encodeSegments } from "../../../../protocol/layer2/batch";
 import { player } from "../../../support/layer2/ledger";
-import { until } from "../../../support/scenes/operators";
 import { HOUR, PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { withdraw } from "../../../support/layer2/vault";
+import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, NEVER_MS, TIMEOUT_MS, leafOf, onLayer1, rejectionOf } from "./support";
 
 const [ALICE, BOB] = [0, 1];
@@ -61,13 +61,20 @@ describe("a sequencer that starves the forced queue", function () {
 
     // Another account has a bond, but is not a sequencer: it cannot post yet.
     const anybody = await layer1.sequencer({ name: "anybody", key: keys.other, ageMs: 50 });
-    await until(() => anybody.said().includes("PostingNotOpen"), anybody.said);
+    await until(
+      "the outsider's batch is rejected with PostingNotOpen",
+      () => anybody.said().includes("PostingNotOpen"),
+      { ...LONG_WAIT, details: anybody.said },
+    );
     expect((await rollup.head()).queue).to.equal(entry);
 
     await layer1.pass(queuedAt + PARAMS.openSeconds - (await layer2.now()));
     const { postedAt } = await rollup.head();
     expect(postedAt + PARAMS.openSeconds > (await layer2.now())).to.equal(true);
-    await until(async () => (await rollup.head()).queue > entry, anybody.said);
+    await until("a batch consumes the queue entry", async () => (await rollup.head()).queue > entry, {
+      ...LONG_WAIT,
+      details: anybody.said,
+    });
     await nodes.sees(EXIT, "Exit", ({ amount, owner }) => {
       expect(Buffer.from(owner)).to.deep.equal(Buffer.from(player(ALICE).address));
       return amount === FORCED;

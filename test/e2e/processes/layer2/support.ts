@@ -22,9 +22,9 @@ import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/rel
 import { KeyedTxManager } from "../../../support/layer2/adversary";
 import { crypto, player } from "../../../support/layer2/ledger";
 import { accountOf } from "../../../support/localAccounts";
-import { until } from "../../../support/scenes/operators";
 import { Layer2, bodyOf, deployRollupFrom, type RollupFixture } from "../../../support/layer2/rollup";
 import { writeRollupDeployment } from "../../../support/deploymentFile";
+import { LONG_WAIT, until } from "../../../support/until";
 
 /** Longer than any step takes on a busy machine. */
 export const TIMEOUT_MS = 240_000;
@@ -174,7 +174,7 @@ export class Layer1Process {
   /** Waits until a sequencer accepts transactions. */
   async taking({ url, said }: SequencerProcess): Promise<void> {
     const isReady = async (): Promise<boolean> => (await fetch(`${url}/ready`)).ok;
-    await until(() => isReady().catch(() => false), said);
+    await until("the sequencer is ready", () => isReady().catch(() => false), { ...LONG_WAIT, details: said });
   }
 
   /** A node that re-executes posted batches and trusts no other node. @param challenger With it, it proves and freezes. */
@@ -255,7 +255,10 @@ export class Observer {
       const leaf = node?.isCurrent === true ? this.leaf(index) : undefined;
       return leaf?.kind === kind && isSo(leaf as Extract<Leaf, { readonly kind: Kind }>);
     };
-    await until(holds, () => `leaf ${index}: ${JSON.stringify(this.leaf(index), replacer)}; ${this.told}`);
+    await until(`leaf ${index} is the expected ${kind}`, holds, {
+      ...LONG_WAIT,
+      details: () => `${JSON.stringify(this.leaf(index), replacer)}; ${this.told}`,
+    });
   }
 
   leaf(index: number): Leaf | undefined {

@@ -6,9 +6,10 @@ import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
 import { RelayerError } from "../../../../runtime/errors";
 import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
 import { startAnvil, startHardhatNode } from "../../../../devnet/nodes/nodes";
-import { Operator, StorePeer, epochOf, realClock, until } from "../../../support/scenes/operators";
+import { Operator, StorePeer, epochOf, realClock } from "../../../support/scenes/operators";
 import { accountOf } from "../../../support/localAccounts";
 import { RealChain, laneBetween } from "../../../relayer/cassini/support/realChains";
+import { LONG_WAIT, until } from "../../../support/until";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Time limit of a wait; generous, for a busy machine. */
@@ -124,7 +125,7 @@ describe("runCassini over anvil and hardhat node", function () {
           event.header.toSeq === outSeq &&
           event.header.ackSeq === inSeq,
       );
-    await until(upToDate, explain);
+    await until("the operator signs the home chain's current state", upToDate, { ...LONG_WAIT, details: explain });
   }
 
   async function untilRelayed(): Promise<void> {
@@ -132,7 +133,11 @@ describe("runCassini over anvil and hardhat node", function () {
       const sent = await from.lane(to);
       return sent.ackSeq === sent.outSeq && (await to.lane(from)).inSeq === sent.outSeq;
     };
-    await until(async () => (await through(home, remote)) && (await through(remote, home)), explain);
+    await until(
+      "all messages are delivered and acknowledged",
+      async () => (await through(home, remote)) && (await through(remote, home)),
+      { ...LONG_WAIT, details: explain },
+    );
   }
 
   async function expectEachOnce(failed: { readonly [chain: string]: readonly bigint[] } = {}): Promise<void> {
@@ -178,7 +183,11 @@ describe("runCassini over anvil and hardhat node", function () {
       await home.send(remote, 2);
       const { outSeq } = await home.lane(remote);
       // The other three continue without it.
-      await until(async () => (await remote.lane(home)).inSeq === outSeq, explain);
+      await until(
+        "the remote chain has received all messages",
+        async () => (await remote.lane(home)).inSeq === outSeq,
+        { ...LONG_WAIT, details: explain },
+      );
       const signedThere = alice.events
         .slice(before)
         .filter((event) => event.kind === "signed" && event.lane.sourceChainId === home.chainId);
@@ -186,7 +195,7 @@ describe("runCassini over anvil and hardhat node", function () {
       if (fault.kind !== "lag") {
         const said = (): boolean =>
           alice.events.slice(before).some((event) => event.kind === "failed" && event.error instanceof RelayerError);
-        await until(said, explain);
+        await until("Alice reports the endpoint's fault", said, { ...LONG_WAIT, details: explain });
       }
       for (const endpoint of endpoints) endpoint.set();
       if (fault.kind === "forgedHeader") {
@@ -220,7 +229,11 @@ describe("runCassini over anvil and hardhat node", function () {
     await home.setEpoch(epochOf(2n, ["alice", "bob", "carol", "dave's new key"], now + 6n * 86_400n));
     await start(successor);
     await Promise.all([home.send(remote, 2), remote.send(home, 2)]);
-    await until(async () => (await remote.gateway.getFunction("currentEpoch")()) === 2n, explain);
+    await until(
+      "the remote chain is at epoch 2",
+      async () => (await remote.gateway.getFunction("currentEpoch")()) === 2n,
+      { ...LONG_WAIT, details: explain },
+    );
     await untilRelayed();
     await operators[0]?.stop();
     await Promise.all([home.send(remote, 2), remote.send(home, 2)]);

@@ -16,7 +16,7 @@ import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from 
 import { betweenBlocks } from "../../../../devnet/nodes/nodes";
 import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
 import { builtProgram } from "../../../../tools/build/targets.cjs";
-import { until } from "../../../support/scenes/operators";
+import { LONG_WAIT, until } from "../../../support/until";
 import { expectEachOnce } from "./eachOnce";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
@@ -74,10 +74,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
   }
 
   async function untilSent(chain: LocalChain, seq: bigint): Promise<void> {
-    await until(
-      async () => (await lane(chain)).outSeq >= seq,
-      () => `${chain.name} sent fewer than ${seq}`,
-    );
+    await until(`${chain.name} has sent ${seq} messages`, async () => (await lane(chain)).outSeq >= seq, LONG_WAIT);
   }
 
   /** Waits until everything that either chain sent is executed and acknowledged in final blocks. */
@@ -92,7 +89,10 @@ describe("four relayer processes over anvil and hardhat node", () => {
         from.outSeq === sent && to.inSeq === sent && from.ackSeq === sent;
       return through(atHome, atRemote, newHome.outSeq) && through(atRemote, atHome, newRemote.outSeq);
     };
-    await until(settled, () => `out, in, ack at home and away: ${String(seen)}`);
+    await until("all messages are executed and acknowledged in finalized blocks", settled, {
+      ...LONG_WAIT,
+      details: () => `out, in, ack at home and away: ${String(seen)}`,
+    });
   }
 
   /** The attestations of the lane from `source` that a relayer serves. */
@@ -102,13 +102,12 @@ describe("four relayer processes over anvil and hardhat node", () => {
     for (;;) {
       const after = found.at(-1)?.header.sourceBlock ?? 0n;
       const ends = { source: BigInt(source.node.chainId), target: BigInt(other(source).node.chainId) };
-      let page: readonly Attestation[] | undefined;
-      const responses = async (): Promise<boolean> => {
-        page = await peer.attestations({ ...ends, after, waitMs: 0 }, signal).catch(() => undefined);
-        return page !== undefined;
-      };
-      await until(responses, () => `${url} does not answer`);
-      if (page === undefined || page.length === 0) return found;
+      const page = await until(
+        `${url} responds`,
+        () => peer.attestations({ ...ends, after, waitMs: 0 }, signal).catch(() => undefined),
+        LONG_WAIT,
+      );
+      if (page.length === 0) return found;
       found.push(...page);
     }
   }
@@ -129,7 +128,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
       const after = await network.home.provider.getBlock(before?.number ?? 0);
       return after?.hash !== before?.hash && (await lane(network.home)).outSeq < outSeq + 2n;
     };
-    await until(undone, () => "no message was ever undone");
+    await until("a reorganization undoes a message", undone, LONG_WAIT);
     await commandValidators(node, { offline: 0 });
   }
 
@@ -139,13 +138,15 @@ describe("four relayer processes over anvil and hardhat node", () => {
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(
+      "the remote chain has received 12 messages",
       async () => (await lane(network.remote)).inSeq === 12n,
-      () => "nothing arrived",
+      LONG_WAIT,
     );
     await send(network.remote, 3);
     await until(
+      "both chains have an acknowledgment",
       async () => (await lane(network.home)).ackSeq > 0n && (await lane(network.remote)).ackSeq > 0n,
-      () => "nothing was acknowledged",
+      LONG_WAIT,
     );
 
     const before = new Map<string, readonly string[]>();
@@ -164,8 +165,9 @@ describe("four relayer processes over anvil and hardhat node", () => {
     const { number } = (await network.home.provider.getBlock("finalized")) ?? { number: 0 };
     await send(network.home, 1);
     await until(
+      "the restarted relayer signs a later block",
       async () => (await signedBy(victim.url, network.home)).some(({ header }) => header.sourceBlock > number),
-      () => "the relayer that was killed does not sign",
+      LONG_WAIT,
     );
     await untilSettled();
 

@@ -23,7 +23,7 @@ import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
 import { startPostgres, type LocalPostgres } from "../../../support/store/postgres";
 import { Random } from "../../../support/random";
 import { temporaryFolder } from "../../../support/temporaryFolder";
-import { until } from "../../../support/scenes/operators";
+import { LONG_WAIT, until } from "../../../support/until";
 import { expectEachOnce } from "./eachOnce";
 
 const GAS_LIMIT = 500_000n;
@@ -111,12 +111,14 @@ describe("two relayers of one operator and a process that only answers, over one
     // A lane also looks settled while its next exchange is still waiting for a block.
     for (const [{ name, provider }, hash] of lastSent) {
       await until(
+        `the last exchange on ${name} is mined`,
         async () => (await provider.getTransactionReceipt(hash)) !== null,
-        () => `the last exchange on ${name} is not mined`,
+        LONG_WAIT,
       );
     }
     let seen: unknown;
     await until(
+      "all messages are delivered and acknowledged",
       async () => {
         const [home, remote] = await Promise.all(both().map((chain) => lane(chain)));
         if (home === undefined || remote === undefined) return false;
@@ -125,7 +127,7 @@ describe("two relayers of one operator and a process that only answers, over one
           from.outSeq > 0n && to.inSeq === from.outSeq && from.ackSeq === from.outSeq;
         return through(home, remote) && through(remote, home);
       },
-      () => `out, in, ack at home and away: ${String(seen)}`,
+      { ...LONG_WAIT, details: () => `out, in, ack at home and away: ${String(seen)}` },
     );
   }
 
@@ -138,11 +140,11 @@ describe("two relayers of one operator and a process that only answers, over one
     return text.split("\n").filter((line) => /^relayer_sending\{.*\} 1$/.test(line)).length;
   }
 
-  const untilSends = (relayer: RelayerProcess): Promise<void> =>
-    until(
-      async () => (await sendsOn(relayer)) === both().length,
-      () => `${relayer.name} does not send, ${lastOutput(relayer)}`,
-    );
+  const untilSends = (relayer: RelayerProcess) =>
+    until(`${relayer.name} sends on both chains`, async () => (await sendsOn(relayer)) === both().length, {
+      ...LONG_WAIT,
+      details: () => lastOutput(relayer),
+    });
 
   const lastOutput = ({ directory, isRunning }: RelayerProcess): string =>
     `${isRunning() ? "runs" : "has ended"}: ${readFileSync(join(directory, "relayer.log"), "utf8").slice(-4_000)}`;
@@ -183,8 +185,9 @@ describe("two relayers of one operator and a process that only answers, over one
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(
+      "the remote chain has received 12 messages",
       async () => (await lane(network.remote)).inSeq === 12n,
-      () => "nothing arrived",
+      LONG_WAIT,
     );
     const idle = await Promise.all([one, two].map((relayer) => sendsOn(relayer)));
     expect(idle.reduce((sum, each) => sum + each)).to.equal(both().length);
@@ -205,10 +208,7 @@ describe("two relayers of one operator and a process that only answers, over one
         await sendBothWays(1);
         await delay(random.below(500));
         two.signal("SIGCONT");
-        await until(
-          async () => (await sendsOn(two)) === 0,
-          () => "one that was replaced believes that it sends",
-        );
+        await until("the replaced relayer stops sending", async () => (await sendsOn(two)) === 0, LONG_WAIT);
       },
       async () => {
         // Both, one after the other.
@@ -221,8 +221,9 @@ describe("two relayers of one operator and a process that only answers, over one
       () =>
         server.restart(async () => {
           await until(
+            "no relayer is ready without the database",
             async () => !(await Promise.all([one, two, responding].map(isReady))).some(Boolean),
-            () => "one is ready without a database",
+            LONG_WAIT,
           );
           await sendBothWays(1);
         }),
@@ -234,8 +235,9 @@ describe("two relayers of one operator and a process that only answers, over one
       await sendBothWays(1);
     }
     await until(
+      "every relayer is ready again",
       async () => (await Promise.all([one, two, responding].map(isReady))).every(Boolean),
-      () => "one does not come back to its database",
+      LONG_WAIT,
     );
     await untilSettled();
     await untilItHasDelivered();
@@ -258,7 +260,7 @@ describe("two relayers of one operator and a process that only answers, over one
       await untilSettled();
       return false;
     };
-    await until(hasDelivered, () => "the operator never has its turn").finally(() => engine.close());
+    await until("the operator has delivered to both chains", hasDelivered, LONG_WAIT).finally(() => engine.close());
   }
 
   /** Checks on the chains that no nonce is missing, the store knows each transaction, and no two deliver the same. */
@@ -267,6 +269,7 @@ describe("two relayers of one operator and a process that only answers, over one
     try {
       let open: readonly unknown[] = [];
       await until(
+        "no transaction is left open",
         async () => {
           open = await engine.db
             .selectFrom("transactions")
@@ -275,7 +278,7 @@ describe("two relayers of one operator and a process that only answers, over one
             .execute();
           return open.length === 0;
         },
-        () => `transactions are left open: ${inspect(open)}; ${lastOutput(two)}`,
+        { ...LONG_WAIT, details: () => `${inspect(open)}; ${lastOutput(two)}` },
       );
       const rows = await engine.db.selectFrom("transactions").selectAll().execute();
       for (const target of both()) {

@@ -7,8 +7,8 @@ import { stringify } from "yaml";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { builtProgram } from "../../../../tools/build/targets.cjs";
 import { temporaryFolder } from "../../../support/temporaryFolder";
-import { until } from "../../../support/scenes/operators";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
+import { until } from "../../../support/until";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
 /** Only ends the wait for a server that its log has blocked, which never responds. */
@@ -78,11 +78,7 @@ describe("a log that nothing reads", () => {
     const config = join(folder, "config.yaml");
     writeFileSync(config, stringify(configOf(port)));
     const { child, errors } = startUnread(folder, ["run", "--config", config]);
-    await until(
-      () => responses(port),
-      () => `it does not answer: ${errors()}`,
-      60_000,
-    );
+    await until("the relayer responds", () => responses(port), { details: errors });
     // The first log line came after the server began to listen.
     for (let count = 0; count < 3; count++) expect(await responses(port)).to.equal(true);
     const ended = once(child, "exit");
@@ -99,11 +95,7 @@ describe("a log that nothing reads", () => {
     await once(child.stderr, "data");
     let text = "";
     child.stdout.on("data", (data: Buffer) => (text += data.toString()));
-    await until(
-      () => text.includes('"dropped"'),
-      () => "it does not tell",
-      60_000,
-    );
+    await until("the relayer reports dropped log lines", () => text.includes('"dropped"'));
     const ended = once(child, "close");
     child.stdin.end();
     await ended;

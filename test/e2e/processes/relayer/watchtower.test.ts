@@ -20,8 +20,8 @@ import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/rel
 import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../../../../typechain-types";
 import { given, struct } from "../../../support/contracts/stateChannels";
 import { accountOf, providerAt } from "../../../support/localAccounts";
-import { until } from "../../../support/scenes/operators";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
+import { LONG_WAIT, until } from "../../../support/until";
 
 const DEPOSIT = 1_000n;
 const CHALLENGE_SECONDS = 600n;
@@ -137,13 +137,15 @@ describe("a watchtower process over anvil", function () {
     expect(await post(channel, 5n)).to.equal(409);
     await bobCheats(channel, 4n);
     await until(
+      "the watchtower responds with version 7",
       async () => (await disputedVersion(channel)) === 7n,
-      () => "nobody answered",
+      LONG_WAIT,
     );
     const metrics = async (): Promise<string> => (await fetch(`${relayer.url}/metrics`)).text();
     await until(
+      "the metrics count the response",
       async () => /relayer_challenge_responses_total\{chain="31337"\} 1/.test(await metrics()),
-      () => "the answer is not counted",
+      LONG_WAIT,
     );
   });
 
@@ -155,8 +157,9 @@ describe("a watchtower process over anvil", function () {
     expect(await disputedVersion(channel)).to.equal(2n);
     await relayer.start();
     await until(
+      "the watchtower responds with version 9",
       async () => (await disputedVersion(channel)) === 9n,
-      () => "nobody answered",
+      LONG_WAIT,
     );
     await node.rpc("evm_increaseTime", [Number(CHALLENGE_SECONDS) + 1]);
     const before = await provider.getBalance(alice.address);

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { buildArtifacts } from "../../../../deploy/contracts";
 import { CORE_CONTRACTS } from "../../../../deploy/coreContracts";
-import { until } from "../../../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../../../devnet/site/playground";
 import { playScriptedMatch } from "../../../../devnet/traffic/scriptedPlayer";
 import { playOnLayer2 } from "../../../../devnet/traffic/layer2";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../../support/until";
 
 describe("A site on a deployment without optional applications", function () {
   this.timeout(600_000);
@@ -34,6 +34,6 @@ describe("A site on a deployment without optional applications", function () {
     ]);
     expect(players).to.have.lengthOf(2);
     expect(exits).to.equal(1);
-    await until("a batch in the indexer", async () => (await fetch(`${webApp.url}/api/batches/1`)).ok);
+    await until("the indexer has batch 1", async () => (await fetch(`${webApp.url}/api/batches/1`)).ok, LONG_WAIT);
   });
 });

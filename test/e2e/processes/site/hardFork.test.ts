@@ -14,8 +14,8 @@ import { GAMES } from "../../../../protocol/api/siteNetwork";
 import { ASSET, RollupClient } from "../../../../sdk/layer2/rollupClient";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 import { deployHome } from "../../../support/scenes/homeChain";
-import { until } from "../../../support/scenes/operators";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../../support/until";
 
 const EPOCH_LENGTH = 2 * LOCAL.chains.epochs.epochLength;
 const POLL_MS = 450;
@@ -32,7 +32,7 @@ describe("A relayer and a site that nobody attends to", function () {
   let indexer: RelayerProcess;
 
   const logOf = ({ directory }: RelayerProcess): string => readFileSync(join(directory, "relayer.log"), "utf8");
-  const explain = (what: string) => () => [what, ...started.map((each) => logOf(each).slice(-2_000))].join("\n");
+  const explain = () => started.map((each) => logOf(each).slice(-2_000)).join("\n");
   const keyOf = (index: number) => ({ privateKey: (home.account(index).signer as Wallet).privateKey });
 
   /** Starts the relayer, or the site's service with this name. */
@@ -69,7 +69,10 @@ describe("A relayer and a site that nobody attends to", function () {
     });
     sequencer = await start("sequencer", ports.sequencer, site);
     indexer = await start("indexer", ports.indexer, site);
-    await until(async () => (await deployment.rollup!.rollup.head()).number > 0n, explain("no first batch"));
+    await until("the first batch is posted", async () => (await deployment.rollup!.rollup.head()).number > 0n, {
+      ...LONG_WAIT,
+      details: explain,
+    });
   });
 
   after(async () => {
@@ -97,10 +100,16 @@ describe("A relayer and a site that nobody attends to", function () {
     const length = Number((await rollup.head()).queueLength);
     const isPosted = async () =>
       (await gauge(/^relayer_rollup_queue_length/)) === length && (await gauge(/^relayer_rollup_queue_waiting/)) === 0;
-    await until(isPosted, explain("the deposit was not posted"));
+    await until("the deposit is posted", isPosted, { ...LONG_WAIT, details: explain });
     const batch = Number((await rollup.head()).number);
-    await until(async () => (await gauge(/^relayer_rollup_batch.*"certified"/)) >= batch, explain("not certified"));
-    await until(async () => (await fetch(`${indexer.url}/api/batches/${batch}`)).ok, explain("not indexed"));
+    await until("the batch is certified", async () => (await gauge(/^relayer_rollup_batch.*"certified"/)) >= batch, {
+      ...LONG_WAIT,
+      details: explain,
+    });
+    await until("the batch is indexed", async () => (await fetch(`${indexer.url}/api/batches/${batch}`)).ok, {
+      ...LONG_WAIT,
+      details: explain,
+    });
   }
 
   it("cross a fork that changes the header, the vote interval and the epoch length [CHAIN-12]", async () => {
@@ -125,6 +134,9 @@ describe("A relayer and a site that nobody attends to", function () {
     await commandValidators(home.node, { offline: 0 });
     await expectSettled();
     for (const each of [relayer, sequencer]) expect(logOf(each), each.name).to.include("light client recovered");
-    await until(async () => (await fetch(`${sequencer.url}/ready`)).ok, explain("the sequencer is not ready"));
+    await until("the sequencer is ready", async () => (await fetch(`${sequencer.url}/ready`)).ok, {
+      ...LONG_WAIT,
+      details: explain,
+    });
   });
 });

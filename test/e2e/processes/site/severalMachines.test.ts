@@ -19,9 +19,9 @@ import { peerFindings } from "../../../../services/supervisor/peerFindings";
 import { loadSiteConfig } from "../../../../services/supervisor/siteConfig";
 import { ask, type SiteReport } from "../../../../services/supervisor/supervise";
 import { deployHome } from "../../../support/scenes/homeChain";
-import { until } from "../../../support/scenes/operators";
 import { startPostgres } from "../../../support/store/postgres";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { LONG_WAIT, until } from "../../../support/until";
 import { SLOW, button, cashOut, see } from "../../browser/holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "../../browser/person";
 import { bySeats, chooseTable, mark, turn } from "../../browser/table";
@@ -57,7 +57,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
   async function ready(machine: string): Promise<void> {
     let last: Partial<SiteReport> = {};
     const isReady = async () => (last = await report(machine)).ready === true;
-    await until(isReady, () => `${machine} is not ready: ${last.reasons?.join("; ")}`);
+    await until(`${machine} is ready`, isReady, { ...LONG_WAIT, details: () => last.reasons?.join("; ") ?? "" });
   }
 
   async function failedChecks(): Promise<readonly string[]> {
@@ -97,8 +97,9 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
   /** Returns an IP address whose requests the load balancer sends to this web server. */
   async function addressServedBy(server: string): Promise<string> {
     await until(
+      `the proxy sees that ${server} is up`,
       async () => (await metric("status", "web", server, ',state="UP"')) === 1,
-      () => `${server} is down`,
+      LONG_WAIT,
     );
     for (let last = 1; last < 255; last++) {
       const options = { localAddress: `${NETWORK}.1.${last}`, family: 4, rejectUnauthorized: false };
@@ -136,7 +137,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
       return heard.isVisible();
     };
     await button(listener, "Chat").click();
-    await until(isHeard, () => `"${phrase}" did not arrive`, SLOW.timeout);
+    await until(`"${phrase}" arrives`, isHeard, SLOW);
     await listener.keyboard.press("Escape");
   }
 
@@ -181,7 +182,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     // The first machine registers the games. Its sequencer then leads, and its sponsor is the one that sends.
     await start(FIRST, "monitor", yaml);
     const isSending = async () => logOf(FIRST).includes('"kind":"sending"') && leads(FIRST);
-    await until(isSending, () => "the first machine does not lead");
+    await until("the first machine sends transactions", isSending, LONG_WAIT);
     await start(SECOND, "monitor", yaml);
     await Promise.all([FIRST, SECOND].map(ready));
   });
@@ -233,10 +234,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     const [ada, bob] = players;
     // On a busy computer, the first machine may have lost its lease. SIGTERM hands the lead back.
     if (await leads(SECOND)) await ready(FIRST).then(async () => process.kill(await pidOf(SECOND, "sequencer")));
-    await until(
-      () => leads(FIRST),
-      () => "the first machine does not lead",
-    );
+    await until("the first machine leads", () => leads(FIRST), LONG_WAIT);
     await ready(SECOND);
     await cutPower(FIRST);
 
@@ -259,7 +257,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
   it("restarts a service that has died", async () => {
     process.kill(await pidOf(SECOND, "identity"), "SIGKILL");
     const hasRestarted = async () => (await report(SECOND)).services?.identity?.restarts === 1;
-    await until(hasRestarted, () => "the service was not restarted");
+    await until("the service is restarted", hasRestarted, LONG_WAIT);
     await ready(SECOND);
     const { text } = (await ask(`http://${SECOND}:${PORTS.monitor}/metrics`)) ?? {};
     expect(text).to.contain('site_service_restarts_total{service="identity"} 1');

@@ -19,8 +19,9 @@ import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes
 import type { RemoteKey } from "../../../../runtime/signers/remoteKey";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import { accountOf, providerAt } from "../../../support/localAccounts";
-import { Operator, StorePeer, until, walletOf } from "../../../support/scenes/operators";
+import { Operator, StorePeer, walletOf } from "../../../support/scenes/operators";
 import { startRemoteSigner } from "../../../support/scenes/signerStub";
+import { until } from "../../../support/until";
 import { accessTo } from "../support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -30,8 +31,8 @@ const SENDER = 10;
 const DAY = 86_400;
 /** Seconds past the least time between two rotations, and between two different sets: twice as much. */
 const [ROTATION, CHANGE] = [21, 41];
-/** Time limit of a wait; generous, for a busy machine. */
-const TIMEOUT_MS = 240_000;
+/** Longer than any test takes. */
+const NEVER_MS = 2_400_000;
 const NOBODY = "0x00000000000000000000000000000000000B0B00";
 
 /** One chain of the test: a node, its deployed contracts, and the endpoint for relayers. */
@@ -43,8 +44,7 @@ interface Chain {
   readonly gateway: string;
 }
 
-describe("epochs that nobody carries by hand", function () {
-  this.timeout(4 * TIMEOUT_MS);
+describe("epochs that nobody carries by hand", () => {
   const stops: (() => Promise<void>)[] = [];
   const operators = new Map<string, Operator>();
   let home: Chain;
@@ -187,7 +187,7 @@ describe("epochs that nobody carries by hand", function () {
   const explain = (): string => [...operators.values()].join("\n");
 
   async function untilEpoch(chain: Chain, epoch: bigint): Promise<void> {
-    await until(async () => (await epochOf(chain)) >= epoch, explain);
+    await until(`the chain reaches epoch ${epoch}`, async () => (await epochOf(chain)) >= epoch, { details: explain });
     expect(await epochOf(chain)).to.equal(epoch);
   }
 
@@ -211,7 +211,11 @@ describe("epochs that nobody carries by hand", function () {
       const { outSeq, ackSeq, inSeq } = await state(from, to);
       return inSeq === outSeq && ackSeq === outSeq;
     };
-    await until(async () => (await through(home, remote)) && (await through(remote, home)), explain);
+    await until(
+      "the messages of both chains are delivered",
+      async () => (await through(home, remote)) && (await through(remote, home)),
+      { details: explain },
+    );
   }
 
   /** Transactions that called this function, including reverted ones. */
@@ -229,7 +233,7 @@ describe("epochs that nobody carries by hand", function () {
     // Only the first in line has its turn in time.
     const signer = await startRemoteSigner(walletOf("dave2"));
     stops.push(signer.stop);
-    for (const name of NAMES) await start(name, name, 10 * TIMEOUT_MS, name === "dave" ? signer.key : undefined);
+    for (const name of NAMES) await start(name, name, NEVER_MS, name === "dave" ? signer.key : undefined);
     await expectLanesWork();
     await setSigner("dave", "dave2");
     await Promise.all([pass(home, CHANGE), pass(remote, CHANGE)]);
@@ -282,7 +286,11 @@ describe("epochs that nobody carries by hand", function () {
       const known = await operators.get(name)?.store.attestations.rotations(target, 3n, { own: false, limit: 64 });
       return (known ?? []).some(({ rotation, signer }) => rotation.epoch === 4n && signer === bob);
     };
-    await until(async () => (await kept("alice")) && (await kept("carol")) && (await kept("dave")), explain);
+    await until(
+      "the other operators have stored Bob's signature of epoch 4",
+      async () => (await kept("alice")) && (await kept("carol")) && (await kept("dave")),
+      { details: explain },
+    );
     await lose("bob");
     await setSigner("bob", "bob2");
     await start("bob", "bob2", 200);
@@ -293,7 +301,7 @@ describe("epochs that nobody carries by hand", function () {
     remote.endpoint.set();
     await pass(remote, 2 * CHANGE);
     // Only alice and dave are left of the set of epoch 3: no other signer signed epoch 5.
-    await until(async () => (await epochOf(remote)) === 4n, explain);
+    await until("the remote chain is at epoch 4", async () => (await epochOf(remote)) === 4n, { details: explain });
     await pass(remote, ROTATION);
     await untilEpoch(remote, 5n);
     expect(await signersAt(remote)).to.have.members(setOf("alice", "bob2", "carol2", "dave2"));
@@ -309,7 +317,9 @@ describe("epochs that nobody carries by hand", function () {
     await Promise.all([pass(home, 8 * DAY), pass(remote, 8 * DAY)]);
     await untilEpoch(home, 6n);
     remote.endpoint.set();
-    await until(() => ended().length > 0, explain);
+    await until("an operator reports that the remote chain's signer set has expired", () => ended().length > 0, {
+      details: explain,
+    });
     expect(ended()[0]).to.include({ epoch: 5n });
     expect(await epochOf(remote)).to.equal(5n);
   });

@@ -13,9 +13,10 @@ import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { startHardhatNode } from "../../../../devnet/nodes/nodes";
+import { until } from "../../../support/until";
 import { FakeChain } from "../support/fakeChain";
 import { accountOf, providerAt } from "../../../support/localAccounts";
-import { Operator, StorePeer, epochOf, until, walletOf } from "../../../support/scenes/operators";
+import { Operator, StorePeer, epochOf, walletOf } from "../../../support/scenes/operators";
 import { accessTo } from "../support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -141,14 +142,16 @@ describe("attendance that nobody shows by hand", () => {
     // The period of the deployment, in which no relayer ran, is closed first: there was nothing to sign.
     const period = await liveness.openPeriod();
     for (const name of ["alice", "bob", "carol"]) await start(name);
-    await until(async () => (await liveness.openPeriod()) === period + 1n, explain);
+    await until("the first period is closed", async () => (await liveness.openPeriod()) === period + 1n, {
+      details: explain,
+    });
 
     const sent = await deployment.gateway
       .connect(accountOf(1).connect(provider))
       .sendMessage(interoperableAddress(31_338n, ELSEWHERE), "0x1234", []);
     await sent.wait();
     const opened = () => liveness.queryFilter(liveness.filters.CheckOpened());
-    await until(async () => (await opened()).length > 0, explain);
+    await until("a liveness check is opened", async () => (await opened()).length > 0, { details: explain });
     const slot = (await opened())[0]?.args.slot ?? 0n;
     const set = [...(await registry.epochRecord(1n)).signers];
     const shown = async (): Promise<readonly string[]> => {
@@ -161,11 +164,15 @@ describe("attendance that nobody shows by hand", () => {
     expect(slot / (await liveness.SLOTS())).to.equal(period + 1n);
 
     await start("dave");
-    await until(async () => (await shown()).length === 4, explain);
+    await until("all four validators have shown a signature", async () => (await shown()).length === 4, {
+      details: explain,
+    });
     expect(await delegation.nextRewardEpoch()).to.equal(period + 1n);
 
     await at(await liveness.closableAt());
-    await until(async () => (await liveness.openPeriod()) === period + 2n, explain);
+    await until("the second period is closed", async () => (await liveness.openPeriod()) === period + 2n, {
+      details: explain,
+    });
     expect(await delegation.nextRewardEpoch()).to.equal(period + 2n);
     const [closed] = await liveness.queryFilter(liveness.filters.PeriodClosed(period + 1n));
     expect(closed?.args.checks).to.equal(1n);

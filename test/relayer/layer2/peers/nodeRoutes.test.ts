@@ -14,8 +14,8 @@ import { nodeRoutes } from "../../../../relayer/layer2/peers/nodeRoutes";
 import { SnapshotFiles } from "../../../../relayer/layer2/follower/snapshots/snapshotFiles";
 import { NODE_PAGE, type RollupProgress } from "../../../../relayer/layer2/follower/nodeMessages";
 import { Store } from "../../../../relayer/store/store";
-import { systemClock } from "../../../../runtime/systemClock";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { until } from "../../../support/until";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
 const ELSEWHERE = { ...ROLLUP, rollup: `0x${"cd".repeat(20)}` };
@@ -130,7 +130,7 @@ describe("what a rollup's node tells others", () => {
       await body?.cancel();
       return ok;
     };
-    while (!(await isGiven())) await systemClock.sleep(10, signal);
+    await until("the server serves a snapshot again", isGiven);
   });
 
   for (const [url, why] of [

@@ -36,8 +36,7 @@ function codeOf(work: () => unknown): string {
 const leavesOf = (ledger: Ledger): string =>
   Array.from({ length: ledger.nextLeaf }, (_, index) => hexlify(ledger.bytes(index) ?? "0x")).join();
 
-describe("the state of a follower in a file", function () {
-  this.timeout(240_000);
+describe("the state of a follower in a file", () => {
   let batches: ScriptedBatches;
   let directory: string;
   const opened: ReplicaFile[] = [];

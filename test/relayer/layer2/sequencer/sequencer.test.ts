@@ -13,10 +13,10 @@ import {
   player,
   signed,
   start,
-  until,
   balance,
   type Running,
 } from "../../../support/layer2/sequencer";
+import { until } from "../../../support/until";
 
 const SOURCE = "127.0.0.1";
 
@@ -34,7 +34,7 @@ describeOnBothLogs("sequencer", () => {
     chain = new MemoryChain();
     fund(chain, 3);
     running = await start(chain, newDirectory(), options);
-    await until(() => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
+    await until("the deposits are credited", () => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
     return running;
   };
 
@@ -47,8 +47,14 @@ describeOnBothLogs("sequencer", () => {
     expect(result).to.have.nested.property("receipt.kind", "Transfer");
     expect(balance(running, 0)).to.equal(999_700n);
     expect(balance(running, 1)).to.equal(1_000_300n);
-    await until(() => chain.latest.sealed !== undefined && running.sequencer.progress.posted >= 1n);
-    await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 1);
+    await until(
+      "the first batch is posted",
+      () => chain.latest.sealed !== undefined && running.sequencer.progress.posted >= 1n,
+    );
+    await until(
+      "the transfer is posted",
+      () => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 1,
+    );
     expect(chain.latest.batch.state.root).to.deep.equal(running.sequencer.state?.engine.ledger.state().root);
     expect(chain.latest.batch.state.queue).to.equal(3n);
     // Each was announced ahead of its turn, once.
@@ -59,12 +65,12 @@ describeOnBothLogs("sequencer", () => {
     const directory = newDirectory();
     chain = new MemoryChain();
     running = await start(chain, directory, { clock: stoppedClock() });
-    await until(() => running.sequencer.progress.posted === 1n);
+    await until("batch 1 is posted", () => running.sequencer.progress.posted === 1n);
     expect(chain.latest.sealed).to.nested.include({ transactions: 0, "header.entries.length": 0 });
     await running.stop();
     running = await start(chain, directory, { clock: stoppedClock() });
     fund(chain, 1);
-    await until(() => running.sequencer.state?.leaf(balanceOf(0)) !== undefined);
+    await until("the deposit is credited", () => running.sequencer.state?.leaf(balanceOf(0)) !== undefined);
     expect(running.sequencer.state?.engine.open?.header.number).to.equal(2n);
   });
 
@@ -88,7 +94,7 @@ describeOnBothLogs("sequencer", () => {
 
     it("opens a batch with the header that it has read ahead", async () => {
       await funded({ limits: { ...OPTIONS.limits, ageMs: 0 }, clock: stoppedClock() });
-      await until(() => running.sequencer.state?.engine.open === undefined);
+      await until("the open batch is sealed", () => running.sequencer.state?.engine.open === undefined);
       await holdQueue();
       expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
     });
@@ -103,7 +109,10 @@ describeOnBothLogs("sequencer", () => {
 
   it("fills one batch while two wait for layer 1, and posts it when it is its turn", async () => {
     await funded({ limits: { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 600_000 } });
-    await until(() => chain.latest.batch.state.queue === 3n && running.sequencer.unposted === 0);
+    await until(
+      "the three deposits are posted",
+      () => chain.latest.batch.state.queue === 3n && running.sequencer.unposted === 0,
+    );
     let release = (): void => undefined;
     chain.held = new Promise((resolve) => (release = resolve));
     const before = chain.batches.length;
@@ -111,11 +120,12 @@ describeOnBothLogs("sequencer", () => {
       const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
       await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
       // The first two are sealed as soon as they have content, the third stays open.
-      if (nonce < 2n) await until(() => running.sequencer.unposted === Number(nonce) + 1);
+      if (nonce < 2n)
+        await until("the transaction's batch is sealed", () => running.sequencer.unposted === Number(nonce) + 1);
     }
     release();
     const sizes = (): readonly number[] => chain.batches.slice(before).map(({ sealed }) => sealed?.transactions ?? 0);
-    await until(() => sizes().reduce((sum, size) => sum + size, 0) === 5);
+    await until("all five transactions are posted", () => sizes().reduce((sum, size) => sum + size, 0) === 5);
     expect(sizes()).to.deep.equal([1, 1, 3]);
   });
 
@@ -207,9 +217,9 @@ describeOnBothLogs("sequencer", () => {
     await funded({ maxUnposted: 2, send: false });
     const { sequencer } = running;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n } as const;
-    await until(() => sequencer.unposted === 1);
+    await until("one batch waits to be posted", () => sequencer.unposted === 1);
     const [first] = await sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
-    await until(() => sequencer.unposted === 2);
+    await until("two batches wait to be posted", () => sequencer.unposted === 2);
     const [again, next] = await sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n), signed(transfer, 0, 1n)]);
     expect(again).to.deep.equal(first).and.to.have.property("receipt");
     expect(next).to.have.nested.property("rejected.code", "BUSY");
@@ -250,9 +260,12 @@ describeOnBothLogs("sequencer", () => {
     const [granted] = await intake.submit(SOURCE, [signed({ ...grant, expiry: chain.time + 500n }, 0, 1n)]);
     expect(granted).to.have.nested.property("receipt.nonce", 1n);
     // Transactions that are not posted yet would be executed again with the later clock.
-    await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 3);
+    await until(
+      "all three transactions are posted",
+      () => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 3,
+    );
     chain.ahead = 1_000n;
-    await until(async () => {
+    await until("the key is rejected with KEY_EXPIRED", async () => {
       const [late] = await intake.submit(SOURCE, [signed({ ...transfer, amount: 10n }, 7, 1n)]);
       return late !== undefined && "rejected" in late && late.rejected.code === "KEY_EXPIRED";
     });

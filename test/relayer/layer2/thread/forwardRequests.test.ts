@@ -6,7 +6,7 @@ import { createHttpApi } from "../../../../runtime/http/httpApi";
 import { forwardRequests, type ForwardedRequest } from "../../../../relayer/layer2/thread/forwardRequests";
 import { handleRequest } from "../../../../relayer/layer2/thread/serveSequencer";
 import { MAX_REQUEST_BYTES } from "../../../../relayer/layer2/sequencer/api/requestMessages";
-import { until } from "../../../support/scenes/operators";
+import { until } from "../../../support/until";
 
 const LOOPBACK = "127.0.0.1";
 const CLIENT = "203.0.113.9";
@@ -85,20 +85,16 @@ describe("Requests for layer 2's thread", () => {
     thread = () => busy;
     const socket = connect(port, LOOPBACK).resume();
     socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`.repeat(1_100));
-    await until(
-      () => asked.length >= 1_024,
-      () => `${asked.length} requests`,
-    );
+    await until("1,024 requests are forwarded", () => asked.length >= 1_024, {
+      details: () => `${asked.length} requests`,
+    });
     socket.destroy();
     expect((await get("/rollup")).status).to.equal(429);
     expect(asked).to.have.length(1_024);
     const other = get("/rollup", "203.0.113.10");
     release();
     expect((await other).status).to.equal(200);
-    await until(
-      async () => (await get("/rollup")).ok,
-      () => "the address stays locked out",
-    );
+    await until("the address is served again", async () => (await get("/rollup")).ok);
   });
 
   it("are answered with BUSY, also to browsers, if the thread ends", async () => {

@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, dataSlice, id, toQuantity } from "ethers";
-import { setTimeout as delay } from "node:timers/promises";
 import { ContractRevert } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/chain/endpointQuorum";
@@ -12,6 +11,7 @@ import { headerHash, type RpcHeader } from "../../../../protocol/proofs/blockHea
 import { FaultyEndpoint, type Fault, type Script } from "../../../support/endpoints/faultyEndpoint";
 import { codeOf } from "../../../support/expectError";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
+import { until } from "../../../support/until";
 
 const CHAIN_ID = 31_503;
 const EPOCH_LENGTH = 20;
@@ -96,12 +96,10 @@ describe("Final blocks by the votes of BSC's validators", () => {
 
   /** Asks until the answer is this block: an endpoint's answer may count in a later call. */
   async function reaches(number: bigint, chain: EndpointQuorum): Promise<VerifiedBlock> {
-    for (let tries = 0; tries < 100; tries++) {
+    return until(`block ${number} is finalized`, async () => {
       const block = await chain.finalized(signal).catch(() => undefined);
-      if (block !== undefined && block.number >= number) return block;
-      await delay(20);
-    }
-    return chain.finalized(signal);
+      return block !== undefined && block.number >= number && block;
+    });
   }
 
   const setAll = (...faults: Fault[]): void => proxies.forEach((proxy) => proxy.set(...faults));
@@ -146,7 +144,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     };
     const sparing = await reader(0, { votes, hedgeMs: TIMEOUT_MS });
     await sparing.finalized(signal);
-    while (asked().includes(0)) await delay(5);
+    await until("every endpoint has been asked", () => !asked().includes(0));
     const [, ...others] = asked();
     await mine(1);
     now = await timeOf(9);

@@ -23,6 +23,7 @@ import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { atVersion, keyOf, signatures } from "../../../support/games/channelPlayers";
 import { DEPOSIT } from "../../../support/contracts/stateChannels";
+import { until } from "../../../support/until";
 import { channelOnChain } from "./channelOnChain";
 
 const HOUR = 3_600n;
@@ -206,22 +207,27 @@ class Scene {
     const theirs = new Dispute(this.mallory, this.contract, this.rules, this.accounts[1]);
     for (const [turn, cell] of ["0x03", "0x04"].entries()) {
       if (turn === 1) await meanwhile();
-      let step = await theirs.step();
-      while (step.kind !== "move") step = await theirs.step();
+      const step = await until("it is Mallory's turn on chain", async () => {
+        const next = await theirs.step();
+        return next.kind === "move" && next;
+      });
       await theirs.play(step.state, cell);
     }
-    await this.until(({ phase }) => phase === "closed");
+    await this.until("the channel is closed", ({ phase }) => phase === "closed");
   }
 
   /** Polls the chain until a channel's status is as expected. */
-  async until(isMet: (status: Awaited<ReturnType<ChannelContract["status"]>>) => boolean): Promise<void> {
-    while (!isMet(await this.contract.status())) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  async until(
+    condition: string,
+    isMet: (status: Awaited<ReturnType<ChannelContract["status"]>>) => boolean,
+  ): Promise<void> {
+    await until(condition, async () => isMet(await this.contract.status()));
   }
 
   /** Lets the chain's time pass until the guard has had the channel paid. */
   async payouts(): Promise<readonly bigint[] | undefined> {
     await time.increase(HOUR + 1n);
-    await this.until(({ phase }) => phase === "closed");
+    await this.until("the channel is closed", ({ phase }) => phase === "closed");
     return this.contract.payouts();
   }
 }
@@ -243,7 +249,7 @@ describe("ChannelClient with its guard", () => {
       await scene.aliceWins();
       scene.isHostile = true;
       await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
-      await scene.until(({ version }) => version === 6n);
+      await scene.until("the contract has version 6", ({ version }) => version === 6n);
       expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
     });
   }
@@ -254,7 +260,7 @@ describe("ChannelClient with its guard", () => {
     await contract.deposit(accounts[0], 0);
     const given = new AbortController();
     const early = failureOf(alice.begin(TERMS, given.signal));
-    await scene.until(({ phase }) => phase === "funding");
+    await scene.until("the channel is in its funding phase", ({ phase }) => phase === "funding");
     given.abort();
     expect(await early).to.equal("PEER_TIMEOUT");
     // Between these two the channel is open, and a guard that saw it by all endpoints would rightly let her sign.
@@ -280,7 +286,7 @@ describe("ChannelClient with its guard", () => {
       scene.line.send(JSON.stringify({ channel: id, body }));
     }
     await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
-    await scene.until(({ version }) => version === 7n);
+    await scene.until("the contract has version 7", ({ version }) => version === 7n);
     expect(scene.heard.get("refuse")?.code, "the message behind it").to.equal(undefined);
     expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
@@ -291,7 +297,7 @@ describe("ChannelClient with its guard", () => {
     await scene.contract.challenge(scene.accounts[1], scene.mallory.agreed);
     await scene.aliceWinsOnChain(async () => {
       await askToClose(scene);
-      while (scene.heard.get("refuse")?.of !== "close") await new Promise((resolve) => setImmediate(resolve));
+      await until("Alice refuses to close", () => scene.heard.get("refuse")?.of === "close");
       expect([scene.heard.get("refuse")?.code, scene.heard.get("close")]).to.deep.equal(["STOPPED", undefined]);
     });
     expect(await scene.contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
@@ -314,7 +320,7 @@ describe("ChannelClient with its guard", () => {
     // Mallory's challenge gets into a block before Alice's closing.
     scene.holdsTransactions = true;
     await askToClose(scene);
-    while (alice.signedClose === undefined) await new Promise((resolve) => setImmediate(resolve));
+    await until("all have signed to close", () => alice.signedClose !== undefined);
     let isGone = false;
     const gone = Promise.all([alice.close(), alice.leaveChannel()].map((wait) => wait.then(() => (isGone = true))));
     await contract.challenge(accounts[1], mallory.agreed);
@@ -329,10 +335,10 @@ describe("ChannelClient with its guard", () => {
     await scene.deposit();
     await scene.aliceWins();
     scene.isHostile = true;
-    while (!scene.alice.isEnding) await new Promise((resolve) => setImmediate(resolve));
+    await until("Alice begins to end the channel", () => scene.alice.isEnding);
     expect(await failureOf(scene.alice.leaveChannel(AbortSignal.abort()))).to.equal("NOT_CLOSED");
     await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
-    await scene.until(({ version }) => version === 6n);
+    await scene.until("the contract has version 6", ({ version }) => version === 6n);
     const left = failureOf(scene.alice.leaveChannel());
     await scene.alice.abandon();
     expect(await left).to.equal("NOT_CLOSED");

@@ -14,6 +14,7 @@ import {
   table,
   type Party,
 } from "../../../support/games/channelPlayers";
+import { until } from "../../../support/until";
 
 const SETUP = "0x05";
 const ANYONE_SETUP = "0x0601";
@@ -122,9 +123,9 @@ describe("ChannelClient: rounds", () => {
       "TERMS_DECLINED",
     );
     expect(parties[1]?.client.state.version).to.equal(0n);
-    while (!parties[0]?.events.some(({ kind }) => kind === "declined")) {
-      await new Promise((resolve) => setImmediate(resolve));
-    }
+    await until("the first player reports the declined terms", () =>
+      parties[0]?.events.some(({ kind }) => kind === "declined"),
+    );
     await parties[1]?.client.begin({ stake: 49n, setup: SETUP });
     await all(parties, 1n);
     expect(agreedBy(parties).state.stake).to.equal(49n);
@@ -159,7 +160,7 @@ describe("ChannelClient: rounds", () => {
     const closed = codeOf(two.close(given.signal));
     const isRejected = (): boolean =>
       parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
-    while (!isRejected()) await new Promise((resolve) => setImmediate(resolve));
+    await until("the request to close is rejected", isRejected);
     given.abort();
     expect(await closed).to.equal("PEER_TIMEOUT");
     expect(two.signedClose).to.equal(undefined);

@@ -4,7 +4,7 @@ import { EMPTY_BLOB, withSidecar } from "../../../../../runtime/txManager/sideca
 import { versionedHash } from "../../../../../protocol/layer2/batches/versionedHash";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../../devnet/bsc/endpoint";
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
-import { until } from "../../../../support/scenes/operators";
+import { until } from "../../../../support/until";
 
 const { minPrice } = BSC_TESTNET_RULES;
 const TIMEOUT_MS = 60_000;
@@ -70,7 +70,7 @@ describe("the local BSC endpoint", () => {
     await mine();
     const inNode = async (): Promise<boolean> =>
       (await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === "0x2";
-    await until(inNode, () => "the node was not given the transactions", TIMEOUT_MS);
+    await until("the node has the transactions", inNode, { timeout: TIMEOUT_MS });
     await mine();
     expect(await blocks()).to.deep.equal([10, 10]);
     const sidecar = (await ask("eth_getBlobSidecarByTxHash", first.result, true)).result as { blobSidecar: object };

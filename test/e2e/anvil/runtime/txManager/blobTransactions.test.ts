@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { Wallet, hexlify, id } from "ethers";
-import { setTimeout as delay } from "node:timers/promises";
 import { SimpleTxManager, type TxManagerOptions } from "../../../../../runtime/txManager/simpleTxManager";
 import type { TxManagerEvent } from "../../../../../runtime/txManager/txManagerEvents";
 import { EMPTY_BLOB } from "../../../../../runtime/txManager/sidecar";
@@ -10,6 +9,7 @@ import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../../support/endpoints/faultyEndpoint";
 import type { TransactionStore } from "../../../../../runtime/txManager/transactionStore";
 import { QUICK, emptyStore, executedOn, sidecarOf } from "../../../../runtime/txManager/txManagerRig";
+import { LONG_WAIT, until } from "../../../../support/until";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -80,13 +80,6 @@ describe("a transaction with blobs", function () {
   const stored = () => store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "a" });
   const executed = () => executedOn(node, wallet);
 
-  async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-    while (!(await condition())) {
-      signal.throwIfAborted();
-      await delay(20);
-    }
-  }
-
   it("is mined with its blobs, which the store forgets then", async () => {
     const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
@@ -105,7 +98,7 @@ describe("a transaction with blobs", function () {
     endpoint.set({ kind: "swallowTransactions" });
     const dying = new AbortController();
     const first = txManager().submit(request("a"), dying.signal);
-    await until(() => events.some(({ kind }) => kind === "sent"));
+    await until("the transaction is sent", () => events.some(({ kind }) => kind === "sent"), LONG_WAIT);
     dying.abort(new Error("crashed"));
     await first.catch(() => undefined);
     expect(await executed()).to.be.empty;
@@ -124,12 +117,16 @@ describe("a transaction with blobs", function () {
     const given = txManager({ maxBumps: 1, stuckMs: QUICK.stuckMs })
       .submit(request("a"), signal)
       .catch((error: unknown) => error);
-    await until(() => events.some(({ kind }) => kind === "given_up"));
-    await until(async () => {
-      const attempts = (await stored())?.attempts ?? [];
-      const pooled = await node.rpc<object | null>("eth_getTransactionByHash", [attempts.at(-1)?.hash]);
-      return pooled !== null && attempts.at(-1)?.kind === "noop";
-    });
+    await until("the transaction is given up", () => events.some(({ kind }) => kind === "given_up"), LONG_WAIT);
+    await until(
+      "the node's pool has the no-op replacement",
+      async () => {
+        const attempts = (await stored())?.attempts ?? [];
+        const pooled = await node.rpc<object | null>("eth_getTransactionByHash", [attempts.at(-1)?.hash]);
+        return pooled !== null && attempts.at(-1)?.kind === "noop";
+      },
+      LONG_WAIT,
+    );
     await node.rpc("evm_mine");
     expect(await given).to.have.property("code", "TRANSACTION_ABANDONED");
     const row = await stored();

@@ -8,9 +8,10 @@ import { MAX_MOVE_BYTES } from "../../../../../protocol/game/gameCall";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { MAX_SEAT_BYTES, seatSubject } from "../../../../../relayer/layer2/sequencer/api/seatLane";
 import { stallLog } from "../../../../support/layer2/logFaults";
-import { balanceOf, until } from "../../../../support/layer2/sequencer";
+import { balanceOf } from "../../../../support/layer2/sequencer";
 import { VENUE, walletOf } from "../../../../support/scenes/layer2Scene";
 import { withSeats, type SeatScene } from "../../../../support/scenes/seatScene";
+import { until } from "../../../../support/until";
 
 const SUBMIT = "/rollup/transactions";
 
@@ -28,7 +29,7 @@ async function connect({ origin }: SeatScene, token = "") {
   const ask = async (request: object) => {
     const id = count++;
     socket.send(JSON.stringify({ id, ...request }));
-    await until(() => received.some((each) => each.id === id));
+    await until(`the socket responds to request ${id}`, () => received.some((each) => each.id === id));
     return received.find((each) => each.id === id)!;
   };
   return { socket, received, ask };
@@ -47,13 +48,13 @@ describe("A move that is not in the log yet", () => {
         const stall = stallLog(sequencer, isExecuted);
         try {
           const moved = seats.send(SUBMIT, undefined, { transactions: [move] });
-          await until(isExecuted);
+          await until("the move is executed", isExecuted);
           const reads = Promise.all(["sessions", "leaves"].map((route) => seats.send(`/rollup/${route}/${index}`)));
           const subscribed = ask({ subscribe: { sessions: [index] } });
           await ask({ unsubscribe: { sessions: [] } });
           expect(received.filter((each) => "session" in each)).to.deep.equal([]);
           // The move and the three reads all wait for the log.
-          await until(() => sequencer["inFlight"]["waiting"].size === 4);
+          await until("four requests wait for the log", () => sequencer["inFlight"]["waiting"].size === 4);
           if (isStored) stall.resume();
           else sequencer["interrupt"]();
           expect((await reads).map(({ status }) => status)).to.deep.equal(isStored ? [200, 200] : [503, 503]);
@@ -81,14 +82,14 @@ describe("A move that is not in the log yet", () => {
       const stall = stallLog(sequencer, isExecuted);
       try {
         const moved = seats.send(SUBMIT, undefined, { transactions: [move] });
-        await until(isExecuted);
+        await until("the move is executed", isExecuted);
         // The notification of an earlier write arrives now, so its event is read from a state that has the move.
         sequencer["publish"]({ receipts: [], changes: [{ index, before, after: before }] });
         await ask({ unsubscribe: { sessions: [] } });
         expect(pushed()).to.deep.equal([]);
         stall.resume();
         await moved;
-        await until(() => pushed().length >= 2);
+        await until("two updates are pushed", () => pushed().length >= 2);
       } finally {
         stall.resume();
         socket.close();
@@ -214,7 +215,7 @@ describe("The seat lane", () => {
       for (const token of ["", opponent])
         expect((await once((await connect(seats, token)).socket, "close"))[0]).to.equal(1_013);
       expect(seats.forwarded).to.be.at.most(16);
-      await until(async () => (await seats.send(path, opponent)).status === 429);
+      await until("the opponent is rate-limited", async () => (await seats.send(path, opponent)).status === 429);
 
       const { ask } = await connect(seats, victim);
       expect(await ask({ subscribe: { sessions: [seats.session.index] } })).to.have.nested.property("session.phase");

@@ -4,16 +4,8 @@ import { systemClock } from "../../../../../runtime/systemClock";
 import { RETENTION_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/batches/freeLeaves";
 import { prepare } from "../../../../../relayer/layer2/sequencer/batches/replay";
 import { OPEN_TABLE } from "../../../../support/layer2/ledger";
-import {
-  MemoryChain,
-  crypto,
-  fund,
-  newDirectory,
-  now,
-  signed,
-  start,
-  until,
-} from "../../../../support/layer2/sequencer";
+import { MemoryChain, crypto, fund, newDirectory, now, signed, start } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 const [GAME, SESSION] = [3, 4];
 const TERMS = { stake: 1n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
@@ -37,7 +29,7 @@ describe("the leaf of a new session", () => {
     try {
       const seen = { committedLeaf: (index: number) => running.sequencer.state?.leaf(index) };
       const submit = async (bytes: Uint8Array) => (await running.sequencer.intake.submit("client", [bytes]))[0];
-      await until(() => seen.committedLeaf(GAME) !== undefined);
+      await until("the game is listed", () => seen.committedLeaf(GAME) !== undefined);
       await submit(signed(OPEN, 0, 0n, seen));
       await submit(signed({ kind: "SessionLeave", session: SESSION, balance: 2 }, 0, 0n, seen));
       skipped = RETENTION_MS;

@@ -1,8 +1,9 @@
 import { expect } from "chai";
 import { MICROS } from "../../../../../protocol/layer2/batches/batchRateLimiter";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
-import { OPTIONS, player, stakesOf, until } from "../../../../support/layer2/sequencer";
+import { OPTIONS, player, stakesOf } from "../../../../support/layer2/sequencer";
 import { DEFAULTS, SequencerScene, tally } from "../../../../support/layer2/sequencerScene";
+import { until } from "../../../../support/until";
 
 describe("a sequencer whose queue is flooded", () => {
   let scene: SequencerScene;
@@ -29,7 +30,7 @@ describe("a sequencer whose queue is flooded", () => {
     await scene.pass(15);
     const body = encodeTransaction({ kind: "SessionSettle", session });
     for (let i = 0; i < count; i++) chain.enqueue({ kind: "Forced", sender: player(1).address, body });
-    await until(() => consumed() > 3);
+    await until("the first entries of the flood are consumed", () => consumed() > 3);
     await scene.polled();
     return session;
   }
@@ -38,7 +39,7 @@ describe("a sequencer whose queue is flooded", () => {
     await flooded(400, false);
     for (let batches = 2; batches <= 3; batches++) {
       await scene.pass(0.25);
-      await until(() => consumed() === 3 + 128 * batches);
+      await until("the whole flood is consumed", () => consumed() === 3 + 128 * batches);
     }
   });
 

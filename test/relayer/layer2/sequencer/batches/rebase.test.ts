@@ -16,7 +16,6 @@ import {
   player,
   signed,
   start,
-  until,
   balance,
   begin,
   listGame,
@@ -24,6 +23,7 @@ import {
 } from "../../../../support/layer2/sequencer";
 import { WorkBudget } from "../../../../../relayer/layer2/sequencer/batches/workBudget";
 import { failure } from "../../../../support/expectError";
+import { until } from "../../../../support/until";
 
 const SOURCE = "127.0.0.1";
 const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
@@ -40,7 +40,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     const first = await begin(directory, chain, { send: false });
     const bytes = [0n, 1n, 2n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
     const results = await first.sequencer.intake.submit(SOURCE, bytes);
-    await until(() => first.sequencer.state?.engine.open === undefined);
+    await until("the open batch is sealed", () => first.sequencer.state?.engine.open === undefined);
     const root = first.sequencer.state?.engine.ledger.state().root;
     await first.stop();
     const second = await begin(directory, chain);
@@ -49,7 +49,10 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       if (!("receipt" in result)) throw new Error("refused");
       expect(second.sequencer.receipts.get(result.receipt.hash)).to.deep.equal(result.receipt);
     }
-    await until(() => second.sequencer.progress.posted >= 1n && second.sequencer.unposted === 0);
+    await until(
+      "the second sequencer has posted all batches",
+      () => second.sequencer.progress.posted >= 1n && second.sequencer.unposted === 0,
+    );
     expect(chain.latest.batch.state.root).to.deep.equal(root);
     await second.stop();
   });
@@ -57,12 +60,15 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   it("waits, and goes on taking transactions, where layer 1's clock is behind a batch's", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
-    await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
+    await until(
+      "all batches are sealed and posted",
+      () => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined,
+    );
     chain.rejection = "BatchTimeOutOfRange";
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => running.events.some(({ kind }) => kind === "posting_rejected"));
+    await until("the posting is rejected", () => running.events.some(({ kind }) => kind === "posting_rejected"));
     running.sequencer.requireTaking();
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await until("the transfer is posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     expect(running.events.filter(({ kind }) => kind === "recovered" || kind === "rebased")).to.have.length(1);
     await running.stop();
   });
@@ -88,11 +94,14 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   it("executes its batches anew where layer 1 finds that they know too little, and moves their receipts", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
-    await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
+    await until(
+      "all batches are sealed and posted",
+      () => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined,
+    );
     chain.rejection = "QueueTimeTooEarly";
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => running.events.some(({ kind }) => kind === "posting_rejected"));
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await until("the posting is rejected", () => running.events.some(({ kind }) => kind === "posting_rejected"));
+    await until("the transfer is posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     expect(balance(running, 1)).to.equal(1_000_007n);
     await running.stop();
   });
@@ -101,8 +110,11 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, transactions: 2 } });
     const { sequencer, events } = running;
-    await until(() => sequencer.progress.posted >= 1n);
-    await until(() => sequencer.state?.engine.open === undefined && sequencer.unposted === 0);
+    await until("the first batch is posted", () => sequencer.progress.posted >= 1n);
+    await until(
+      "all batches are sealed and posted",
+      () => sequencer.state?.engine.open === undefined && sequencer.unposted === 0,
+    );
     const { engine } = sequencer.state!;
     const { sealed } = engine;
     const queue = chain.queue.bind(chain);
@@ -121,7 +133,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     expect(events.some(({ kind }) => kind === "posting_rejected")).to.equal(true);
     const codes = results.map((result) => ("receipt" in result ? "taken" : result.rejected.code));
     expect(codes).to.deep.equal(["taken", "taken", "BUSY", "BUSY", "BUSY"]);
-    await until(() => sequencer.state !== undefined);
+    await until("the sequencer has recovered its state", () => sequencer.state !== undefined);
     expect(sequencer.intake.nextNonce(`${accountOf(0)}/0`, 2n)).to.equal(2n);
     const [again] = await sequencer.intake.submit(SOURCE, bytes.slice(2, 3));
     expect(again).to.have.property("receipt");
@@ -185,7 +197,10 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       const checking = new Promise<void>((resolve) => (callRules = resolve));
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
-      await until(() => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined);
+      await until(
+        "all batches are sealed and posted",
+        () => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined,
+      );
       let reject = (): void => undefined;
       chain.held = new Promise((resolve) => (reject = resolve));
       chain.rejection = "QueueTimeTooEarly";
@@ -197,8 +212,11 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       isVerifying = true;
       const paying = sequencer.intake.submit("127.0.0.2", [signedNow(running, payment, 1, 0n)]);
       reject();
-      await until(() => events.some(({ kind }) => kind === "posting_rejected"));
-      await until(() => sequencer.state !== undefined && balance(running, 3) === 1n);
+      await until("the posting is rejected", () => events.some(({ kind }) => kind === "posting_rejected"));
+      await until(
+        "the recovered state has the expected balance",
+        () => sequencer.state !== undefined && balance(running, 3) === 1n,
+      );
       callRules();
       const [paid] = await paying;
       expect(paid).to.have.nested.property("rejected.code", "FORGED");
@@ -224,7 +242,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
           }) as const;
         const callRules = () => ({ state: Uint8Array.of(1) });
         const first = await begin(directory, chain, { send: false, callRules });
-        await until(() => first.sequencer.state?.leaf(game) !== undefined);
+        await until("the game is listed", () => first.sequencer.state?.leaf(game) !== undefined);
         await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
         const join = { kind: "SessionJoin", item: 0, validUntil: NEVER, session, balance: balanceOf(1) } as const;
         const [joined] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, join, 1, 0n)]);
@@ -245,11 +263,11 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
-    await until(() => running.sequencer.unposted === 0);
+    await until("the transfer is posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await until("no batch is left to post", () => running.sequencer.unposted === 0);
     const { batch } = chain.latest;
     chain.batches.pop();
-    await until(() => chain.latest.batch.number === batch.number);
+    await until("the dropped batch is posted again", () => chain.latest.batch.number === batch.number);
     expect(chain.latest.batch.state).to.deep.equal(batch.state);
     expect(running.events.map(({ kind }) => kind)).to.include("rolled_back");
     await running.stop();
@@ -259,7 +277,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     const [chain, elsewhere] = [funded(), funded()];
     fund(elsewhere, 1);
     const other = await begin(newDirectory(), elsewhere);
-    await until(() => elsewhere.latest.sealed !== undefined);
+    await until("the other sequencer posts a batch", () => elsewhere.latest.sealed !== undefined);
     await other.stop();
     const strange = elsewhere.latest;
     const rejected = ({ events }: Pick<Running, "events">, part: string): boolean =>
@@ -269,21 +287,27 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     const directory = newDirectory();
     const first = await begin(directory, chain, { send: false });
     await first.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => first.sequencer.progress.sealed >= 1n);
+    await until("the first batch is sealed", () => first.sequencer.progress.sealed >= 1n);
     await first.stop();
     chain.batches.push(strange);
     const events: SequencerEvent[] = [];
     const starting = start(chain, directory, { events });
-    await until(() => rejected({ events }, "sequencer"));
+    await until("the sequencer rejects the foreign batch", () => rejected({ events }, "sequencer"));
     chain.batches.pop();
     const second = await starting;
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await until("the transfer is posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     const own = chain.batches.splice(1);
     chain.batches.push(strange);
-    await Promise.race([until(() => rejected(second, "batcher")), second.ended]);
+    await Promise.race([
+      until("the batcher rejects the foreign batch", () => rejected(second, "batcher")),
+      second.ended,
+    ]);
     chain.batches.splice(1, 1, ...own);
     await second.sequencer.intake.submit(SOURCE, [signed(transfer(8n), 0, 1n)]);
-    await until(() => chain.latest.sealed?.transactions === 1 && chain.latest !== own.at(-1));
+    await until(
+      "the second transfer is posted",
+      () => chain.latest.sealed?.transactions === 1 && chain.latest !== own.at(-1),
+    );
     expect(balance(second, 1)).to.equal(1_000_015n);
     await second.stop();
   });
@@ -291,7 +315,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   it("stops for good where its batch was proven false", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
-    await until(() => running.sequencer.progress.posted >= 1n);
+    await until("the first batch is posted", () => running.sequencer.progress.posted >= 1n);
     chain.invalidOnes.add(Buffer.from(chain.latest.hash).toString("hex"));
     chain.batches.pop();
     expect((await failure(running.ended)).code).to.equal("POSTING_REJECTED");

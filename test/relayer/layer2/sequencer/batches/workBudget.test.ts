@@ -17,10 +17,10 @@ import {
   signed,
   stakesOf,
   start,
-  until,
   listGame,
   type Running,
 } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 const [STAKER, FREE] = [0, 1];
 const [GAME, SESSION] = [5, 6];
@@ -86,12 +86,12 @@ describe("The sequencer under layer 1's clocks", () => {
   async function pass(seconds: bigint): Promise<void> {
     chain.ahead += seconds;
     const { polls } = chain;
-    await until(() => chain.polls > polls + 1);
+    await until("the sequencer has polled layer 1 twice", () => chain.polls > polls + 1);
   }
 
   /** Waits until layer 1 has everything; its time passes only while a batch waits for it, or is held open. */
   async function postAll(): Promise<void> {
-    await until(async () => {
+    await until("every batch and queue entry is posted", async () => {
       const { unposted, state } = running.sequencer;
       if (unposted > 0 || (state?.engine.open?.header.entries.length ?? 0) >= MAX_FORCED) await pass(3n);
       const { number, state: posted } = chain.latest.batch;

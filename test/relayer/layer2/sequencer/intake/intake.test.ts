@@ -7,6 +7,7 @@ import { Quotas } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { Reservations } from "../../../../../relayer/layer2/sequencer/quotas/reservations";
 import { crypto, digests, player } from "../../../../support/layer2/ledger";
 import { OPTIONS, signed } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 /** Returns an intake whose state has one account, at leaf 1. */
 function intakeOf(account: () => LeafOf<"Account">, recover: IntakeDeps["recovery"]["recover"]) {
@@ -43,12 +44,15 @@ describe("intake", () => {
       intake.submit(`client ${nonce}`, [signed({ kind: "OpenBalance", account: 1, asset: 0 }, 0, nonce)]);
     /** Lets a submission come to the mempool, or be rejected. */
     const admitted = async (nonce: bigint): Promise<Candidate | undefined> => {
-      const rejected = submit(nonce).then(() => undefined);
-      const waits = (async () => {
-        while (mempool.length === 0) await new Promise(setImmediate);
-        return mempool.next();
-      })();
-      return Promise.race([rejected, waits]);
+      let isAnswered = false;
+      const answered = submit(nonce).then(() => {
+        isAnswered = true;
+      });
+      await Promise.race([
+        answered,
+        until("the submission is admitted or rejected", () => isAnswered || mempool.length > 0),
+      ]);
+      return isAnswered ? undefined : mempool.next();
     };
     const first = await admitted(0n);
     account = { ...account, nonce: 1n };

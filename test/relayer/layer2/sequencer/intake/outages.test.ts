@@ -6,8 +6,9 @@ import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeout
 import { rejected } from "../../../../../relayer/layer2/sequencer/rejections";
 import { stallLog } from "../../../../support/layer2/logFaults";
 import { retriableError } from "../../../../../runtime/errors";
-import { until, type StartOptions } from "../../../../support/layer2/sequencer";
+import { type StartOptions } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
+import { until } from "../../../../support/until";
 
 describe("the probe's results", () => {
   it("count as reachable after three successes in a row, until one fails or is missing", () => {
@@ -131,7 +132,7 @@ describe("a table with turns of a minute", () => {
     );
     const moved = scene.move(0, session);
     try {
-      await until(() => stall.waiting > 0);
+      await until("a write waits for the stalled log", () => stall.waiting > 0);
       await scene.pass(64);
       expect(scene.running.sequencer.probed(true)).to.equal("stalled");
     } finally {

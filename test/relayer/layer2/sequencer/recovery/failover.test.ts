@@ -42,11 +42,11 @@ import {
   player,
   signed,
   stakesOf,
-  until,
   type Running,
   type StartOptions,
 } from "../../../../support/layer2/sequencer";
 import { SequencerScene } from "../../../../support/layer2/sequencerScene";
+import { until } from "../../../../support/until";
 
 const SOURCE = "127.0.0.1";
 const NEVER = new AbortController().signal;
@@ -73,7 +73,10 @@ const hasFailed = ({ events }: Running, part: string): boolean =>
 /** Waits until a sequencer is a leader that serves clients, or a standby that is ready. */
 async function becomes(running: Running, role: RoleReport["role"]): Promise<void> {
   const report = (): RoleReport | undefined => reportsOf(running).at(-1);
-  await Promise.race([until(() => report()?.role === role && report()?.isReady === true), running.ended]);
+  await Promise.race([
+    until(`the sequencer is ready as ${role}`, () => report()?.role === role && report()?.isReady === true),
+    running.ended,
+  ]);
 }
 
 describe("sequencers that share a log", () => {
@@ -120,23 +123,33 @@ describe("sequencers that share a log", () => {
     const hasDeposits = () => sequencer.progress.sealed > 0n && sequencer.state?.leaf(balanceOf(49)) !== undefined;
     const isAnnounced = async () =>
       (await sql(database.url, "select from sequencer_standbys where scope = $1", scope)).length > 0;
-    await until(role === "leader" ? hasDeposits : isAnnounced);
+    if (role === "leader") await until("the leader has credited the deposits", hasDeposits);
+    else await until("the standby has announced itself", isAnnounced);
     return running;
   }
 
   /** Pauses the leader of the first term, and waits until the standby has taken over. */
   async function depose(leader: Awaited<ReturnType<typeof node>>, standby: Running): Promise<void> {
     leader.leaseClock.pause();
-    await until(async () => (await expire(database.url, scope), standby.sequencer.state !== undefined));
+    await until(
+      "the standby takes over",
+      async () => (await expire(database.url, scope), standby.sequencer.state !== undefined),
+    );
   }
 
   /** Moves a process's clock ahead until `isDone`, in steps between which it reads layer 1's latest batch. */
-  async function passWithLayer1({ clock }: Awaited<ReturnType<typeof node>>, isDone: () => boolean): Promise<void> {
-    while (!isDone()) {
+  async function passWithLayer1(
+    { clock }: Awaited<ReturnType<typeof node>>,
+    condition: string,
+    isDone: () => boolean,
+  ): Promise<void> {
+    await until(condition, async () => {
+      if (isDone()) return true;
       clock.aheadMs += 2_000;
       const time = clock.monotonic() + 3 * OPTIONS.pollMs;
-      await until(() => isDone() || clock.monotonic() >= time);
-    }
+      await until("three polling intervals have passed", () => isDone() || clock.monotonic() >= time);
+      return isDone();
+    });
   }
 
   /** Runs `meanwhile` while no frame can be written. */
@@ -157,13 +170,13 @@ describe("sequencers that share a log", () => {
     expect(standby.sequencer.state?.index.accountsOf(toNew.to, { after: 0, limit: 9 })).to.deep.equal([accountOf(50)]);
     expect(standby.sequencer.shares.ofOwner(borrower)).to.have.lengthOf(1);
     expect(reportsOf(standby).at(-1)).to.include({ role: "leader", term: 2 });
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 2));
+    await until("both payments are posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 2));
   });
 
   it("does not visit the accounts when it takes over [SEQ-10]", async () => {
     const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
     const { hash } = await receiptOf(leader, payment(0n));
-    await until(() => standby.sequencer.receipts.get(hash) !== undefined);
+    await until("the standby has the receipt", () => standby.sequencer.receipts.get(hash) !== undefined);
     const { bytes, leaf } = Ledger.prototype;
     // The deposed leader replays the log into a ledger of its own, so reads are recorded for each ledger separately.
     const visited = new Set<Ledger>();
@@ -212,7 +225,7 @@ describe("sequencers that share a log", () => {
         ),
       ];
     };
-    await until(() => leader.sequencer.progress.sealed > 0n);
+    await until("the leader seals a batch", () => leader.sequencer.progress.sealed > 0n);
     expect([await statuses(leader), await statuses(standby)]).to.deep.equal([
       [200, "open"],
       [503, "closed"],
@@ -230,7 +243,7 @@ describe("sequencers that share a log", () => {
     const leader = await nodeAs("leader", SLOW);
     await whileStalled(async () => {
       const submitting = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n)]));
-      await until(() => balance(leader, 1) > 1_000_000n);
+      await until("the payment is executed", () => balance(leader, 1) > 1_000_000n);
       leader.leaseClock.aheadMs += 5_000;
       expect(await submitting).to.equal(503);
     });
@@ -244,20 +257,20 @@ describe("sequencers that share a log", () => {
     const [next, last] = [await nodeAs("standby"), await nodeAs("standby")];
     for (const nonce of [0n, 1n]) {
       const { place } = await receiptOf(leader, payment(nonce));
-      await until(() => leader.sequencer.progress.sealed >= place.batch);
+      await until("the payment's batch is sealed", () => leader.sequencer.progress.sealed >= place.batch);
     }
     const { hash } = await receiptOf(leader, payment(2n));
-    await until(() => last.sequencer.receipts.get(hash) !== undefined);
+    await until("the last standby has the receipt", () => last.sequencer.receipts.get(hash) !== undefined);
     last.outage.isOn = true;
-    await until(() => hasFailed(last, "failover"));
+    await until("the last standby notices the outage", () => hasFailed(last, "failover"));
     chain.ahead = 2_000n;
     await leader.stop();
     await becomes(next, "leader");
     expect(next.events.find(({ kind }) => kind === "rebased")).to.include({ from: 0n, again: 3, dropped: 0 });
     expect(next.sequencer.state?.index.balancesOf(accountOf(1), { after: 0, limit: 9 })).to.deep.equal([balanceOf(1)]);
-    await until(() => chain.latest.sealed?.transactions === 3);
+    await until("all three payments are posted", () => chain.latest.sealed?.transactions === 3);
     last.outage.isOn = false;
-    await until(() => reasonsOf(last).includes("replaced"));
+    await until("the last standby reports that its state was replaced", () => reasonsOf(last).includes("replaced"));
     await next.stop();
     await becomes(last, "leader");
     expect(last.sequencer.state?.engine.ledger.state().root).to.deep.equal(chain.latest.batch.state.root);
@@ -267,11 +280,13 @@ describe("sequencers that share a log", () => {
   it("hands over after 15 seconds without layer 1, but only to a standby that can read it", async () => {
     const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
     for (const each of [leader, standby]) each.outage.isOn = true;
-    await until(() => [leader, standby].every((each) => hasFailed(each, "failover")));
+    await until("both sequencers notice the outage", () =>
+      [leader, standby].every((each) => hasFailed(each, "failover")),
+    );
     await sql(database.url, "delete from sequencer_standbys");
     leader.clock.aheadMs += 15_000;
     const reports = reportsOf(leader).length;
-    await until(() => reportsOf(leader).length > reports + 1);
+    await until("the leader has reported its role twice more", () => reportsOf(leader).length > reports + 1);
     expect([reasonsOf(leader), leader.sequencer.state !== undefined]).to.deep.equal([[], true]);
     standby.outage.isOn = false;
     await becomes(standby, "leader");
@@ -282,10 +297,10 @@ describe("sequencers that share a log", () => {
     it(`hands over after 15 seconds in which only ${method} fails`, async () => {
       const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
       leader.failing.add(method);
-      await until(() => hasFailed(leader, "queue"));
+      await until("the leader fails to read the queue", () => hasFailed(leader, "queue"));
       // The former leader replays this short log at once, and could otherwise take the lease again.
       leader.outage.followsHandover = true;
-      await passWithLayer1(leader, () => reasonsOf(leader).length > 0);
+      await passWithLayer1(leader, "the leader hands over", () => reasonsOf(leader).length > 0);
       await becomes(standby, "leader");
       expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
     });
@@ -295,21 +310,21 @@ describe("sequencers that share a log", () => {
     const [leader, stuck] = [await nodeAs("leader"), await nodeAs("standby")];
     const work = chain.work.bind(chain);
     let fail: ((error: Error) => void) | undefined;
-    await until(() => chain.latest.batch.number > 0n);
+    await until("the first batch is posted", () => chain.latest.batch.number > 0n);
     stuck.outage.isOn = true;
-    await until(() => hasFailed(stuck, "failover"));
+    await until("the standby notices the outage", () => hasFailed(stuck, "failover"));
     await leader.stop();
     chain.work = () => new Promise((_, reject) => (fail = reject));
     stuck.outage.isOn = false;
-    await until(() => fail !== undefined);
+    await until("the standby's recovery reads layer 1", () => fail !== undefined);
     chain.work = work;
     const standby = await nodeAs("standby");
-    await passWithLayer1(stuck, () => stuck.clock.aheadMs > 20_000);
+    await passWithLayer1(stuck, "20 seconds have passed", () => stuck.clock.aheadMs > 20_000);
     expect(reasonsOf(stuck)).to.deep.equal([]);
     stuck.failing.add("work");
     fail?.(retriableError("no endpoint has the block"));
     stuck.outage.followsHandover = true;
-    await passWithLayer1(stuck, () => reasonsOf(stuck).length > 0);
+    await passWithLayer1(stuck, "the stuck sequencer hands over", () => reasonsOf(stuck).length > 0);
     await becomes(standby, "leader");
   });
 
@@ -318,12 +333,12 @@ describe("sequencers that share a log", () => {
     chain.unsettled = 0;
     for (const nonce of [0n, 1n, 2n, 3n]) {
       const { place } = await receiptOf(leader, payment(nonce));
-      await until(() => chain.latest.batch.number >= place.batch);
+      await until("the payment's batch is posted", () => chain.latest.batch.number >= place.batch);
     }
     const { hash, place } = await receiptOf(leader, payment(4n));
-    await until(() => standby.sequencer.receipts.get(hash) !== undefined);
+    await until("the standby has the receipt", () => standby.sequencer.receipts.get(hash) !== undefined);
     standby.outage.isOn = true;
-    await until(() => hasFailed(standby, "failover"));
+    await until("the standby notices the outage", () => hasFailed(standby, "failover"));
     await leader.stop();
     // The finalized block still has the batches that the latest block has lost.
     const settled = await chain.settled();
@@ -332,17 +347,17 @@ describe("sequencers that share a log", () => {
     standby.outage.isOn = false;
     await becomes(standby, "leader");
     expect(hasFailed(standby, "sequencer")).to.equal(true);
-    await until(() => chain.latest.batch.number >= place.batch);
+    await until("the payment's batch is posted", () => chain.latest.batch.number >= place.batch);
   });
 
   it("leaves a free lease alone while the standby cannot read layer 1", async () => {
     const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
     standby.outage.isOn = true;
-    await until(() => reportsOf(standby).at(-1)?.isReady === false);
+    await until("the standby reports that it is not ready", () => reportsOf(standby).at(-1)?.isReady === false);
     expect(() => standby.sequencer.requireReady()).to.throw(Error);
     await leader.stop();
     const reports = reportsOf(standby).length;
-    await until(() => reportsOf(standby).length > reports + 1);
+    await until("the standby has reported its role twice more", () => reportsOf(standby).length > reports + 1);
     expect(await sql(database.url, "select term from sequencer_leases where scope = $1", scope)).to.deep.equal([
       { term: 1 },
     ]);
@@ -387,12 +402,15 @@ describe("sequencers that share a log", () => {
       return post(sealed, parent);
     };
     const { place } = await receiptOf(leader, payment(0n));
-    await until(() => leader.sequencer.progress.sealed >= place.batch);
+    await until("the payment's batch is sealed", () => leader.sequencer.progress.sealed >= place.batch);
     await database.server.restart(async () => {
       resume();
-      await Promise.race([until(() => hasFailed(leader, "batcher")), leader.ended]);
+      await Promise.race([
+        until("the former leader's batcher fails", () => hasFailed(leader, "batcher")),
+        leader.ended,
+      ]);
     });
-    await until(() => chain.latest.batch.number >= place.batch);
+    await until("the payment's batch is posted", () => chain.latest.batch.number >= place.batch);
     const codes = leader.events.flatMap((event) => (event.kind === "failed" ? [failureCode(event.error)] : []));
     expect([new Set(codes), reasonsOf(leader)]).to.deep.equal([new Set(["STORE_UNAVAILABLE"]), []]);
   });
@@ -426,10 +444,10 @@ describe("sequencers that share a log", () => {
     leaseClock.now = leaseClock.monotonic = () => now;
     const states = { latest: () => Promise.reject(retriableError("the batch is invalid")) };
     const running = await node({ states, logs: new PostgresLogStore(database.url, scope, leaseClock) });
-    await until(() => hasFailed(running, "sequencer"));
+    await until("the sequencer reports a failure", () => hasFailed(running, "sequencer"));
     for (const holdsLease of [true, false]) {
       const seen = reportsOf(running).length;
-      await until(() => reportsOf(running).length > seen);
+      await until("the sequencer reports its role again", () => reportsOf(running).length > seen);
       expect(reportsOf(running).at(-1)).to.include({ role: "recovering", term: 1, holdsLease });
       now += 5_000;
     }
@@ -440,7 +458,7 @@ describe("sequencers that share a log", () => {
     await receiptOf(leader, payment(0n));
     standby.failing.add("work");
     await leader.stop();
-    await until(() => hasFailed(standby, "sequencer"));
+    await until("the standby fails to take over", () => hasFailed(standby, "sequencer"));
     const draining = standby.sequencer.drain(NEVER);
     standby.failing.clear();
     await draining;
@@ -451,7 +469,10 @@ describe("sequencers that share a log", () => {
     const alone = async (): Promise<Running> => {
       const running = log === "files" ? await launch(chain, newDirectory(), SLOW) : await node(SLOW);
       started.push(running);
-      await until(() => running.sequencer.progress.posted > 0n && running.sequencer.state !== undefined);
+      await until(
+        "the sequencer has posted a batch and serves clients",
+        () => running.sequencer.progress.posted > 0n && running.sequencer.state !== undefined,
+      );
       return running;
     };
 
@@ -468,7 +489,7 @@ describe("sequencers that share a log", () => {
       const { place } = await receiptOf(running, payment(0n));
       chain.post = () => Promise.reject(retriableError("no endpoint responds"));
       const draining = running.sequencer.drain(late.signal);
-      await until(() => running.sequencer.progress.sealed >= place.batch);
+      await until("the payment's batch is sealed", () => running.sequencer.progress.sealed >= place.batch);
       expect(running.sequencer.state).to.equal(undefined);
       late.abort();
       await draining;
@@ -479,7 +500,7 @@ describe("sequencers that share a log", () => {
   it("answers with 503 if a write to files fails, and leaves no resubmission waiting [SEQ-11]", async () => {
     const running = await launch(chain, newDirectory(), SLOW);
     started.push(running);
-    await until(() => running.sequencer.progress.posted > 0n);
+    await until("the first batch is posted", () => running.sequencer.progress.posted > 0n);
     failLog(running.sequencer, new RelayerError("LOG_FAILED", "The disk is full."));
     const submit = () => running.sequencer.intake.submit(SOURCE, [payment(0n)]);
     const status = await statusOf(submit());
@@ -495,7 +516,7 @@ describe("sequencers that share a log", () => {
     const status = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(1n)]));
     chain.held = status.then(() => undefined);
     const draining = leader.sequencer.drain(NEVER);
-    await until(() => leader.sequencer.state === undefined);
+    await until("the leader stops serving clients", () => leader.sequencer.state === undefined);
     verified();
     expect(await status).to.equal(503);
     await draining;
@@ -522,7 +543,7 @@ describe("sequencers that share a log", () => {
       await scene.pass(58);
       const reports = reportsOf(scene.running).length;
       leaseClock.aheadMs += 5_000;
-      await until(() =>
+      await until("the sequencer reports that it is recovering", () =>
         reportsOf(scene.running)
           .slice(reports)
           .some(({ role }) => role === "recovering"),
@@ -538,7 +559,10 @@ describe("sequencers that share a log", () => {
       await begin({ stallMs: STALL_MS });
       const { moved } = await whileStalled(async () => {
         const moving = scene.move(0, session);
-        await until(async () => (await sql(database.url, "select from pg_locks where not granted")).length > 0);
+        await until(
+          "the move waits for the database lock",
+          async () => (await sql(database.url, "select from pg_locks where not granted")).length > 0,
+        );
         await scene.pass(64);
         expect(scene.running.sequencer.probed(true)).to.equal("stalled");
         return { moved: moving };

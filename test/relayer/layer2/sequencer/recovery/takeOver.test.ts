@@ -20,11 +20,11 @@ import {
   signed,
   start,
   statesOf,
-  until,
   balance,
   begin,
   type Running,
 } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 const SOURCE = "127.0.0.1";
 const transfer = (from: number, amount: bigint) =>
@@ -34,7 +34,7 @@ const transfer = (from: number, amount: bigint) =>
 async function post({ sequencer }: Running, from: number, amount: bigint, nonce: bigint): Promise<void> {
   const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(from, amount), from, nonce)]);
   if (result === undefined || !("receipt" in result)) throw new Error("rejected");
-  await until(() => sequencer.progress.posted >= result.receipt.place.batch);
+  await until("the transaction's batch is posted", () => sequencer.progress.posted >= result.receipt.place.batch);
 }
 
 /** The state of a sequencer all of whose batches are on the chain, as a node has it. */
@@ -58,12 +58,12 @@ async function overtaken(poster?: Uint8Array) {
   elsewhere.entries.push(...chain.entries);
   const other = await begin(newDirectory(), elsewhere);
   await other.sequencer.intake.submit(SOURCE, [signed(transfer(1, 5n), 1, 0n)]);
-  await until(() => elsewhere.latest.sealed?.transactions === 1);
+  await until("the other sequencer posts its transfer", () => elsewhere.latest.sealed?.transactions === 1);
 
   let source = statesOf(chain);
   const states: StateSource = { latest: (signal) => source.latest(signal) };
   const one = await begin(directory, chain, { states, limits: { ...OPTIONS.limits, ageMs: 600_000 } });
-  await until(() => one.sequencer.progress.posted === 1n);
+  await until("batch 1 is posted", () => one.sequencer.progress.posted === 1n);
   const [kept] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(0, 3n), 0, 0n)]);
   if (kept === undefined || !("receipt" in kept)) throw new Error("refused");
 
@@ -83,7 +83,10 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;
     await Promise.race([
-      until(() => events.some(({ kind }) => kind === "rebased") && sequencer.state !== undefined),
+      until(
+        "the sequencer has rebased its state",
+        () => events.some(({ kind }) => kind === "rebased") && sequencer.state !== undefined,
+      ),
       one.ended,
     ]);
     expect(balance(one, 2)).to.equal(1_000_008n);
@@ -107,7 +110,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     const again = await begin(directory, chain, { states, takeOver: true });
     expect(balance(again, 2)).to.equal(1_000_008n);
     expect(again.sequencer.receipts.get(hash)?.place.batch).to.equal(number + 1n);
-    await until(() => chain.latest.batch.number > number);
+    await until("the next batch is posted", () => chain.latest.batch.number > number);
     expect(chain.latest.sealed?.transactions).to.equal(1);
     await again.stop();
   });
@@ -120,7 +123,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     const [kept] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(0, 3n), 0, 0n)]);
     if (kept === undefined || !("receipt" in kept)) throw new Error("refused");
     const { hash, place } = kept.receipt;
-    await until(() => one.sequencer.progress.posted >= place.batch);
+    await until("the transaction's batch is posted", () => one.sequencer.progress.posted >= place.batch);
     const states = await stateOf(one, chain);
     await one.stop();
 
@@ -149,10 +152,15 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     }
     // The second sequencer posts a batch at once, which stops the first one although no player has used the second.
     const second = await start(chain, directory, { states, takeOver: true });
-    await until(() => second.sequencer.progress.posted > first.sequencer.progress.sealed);
+    await until(
+      "the second sequencer has posted beyond the first one's batches",
+      () => second.sequencer.progress.posted > first.sequencer.progress.sealed,
+    );
     const later = await stateOf(second, chain);
     chain.unsettled = 0;
-    await until(() => first.events.some((event) => event.kind === "failed" && event.part === "sequencer"));
+    await until("the first sequencer reports a failure", () =>
+      first.events.some((event) => event.kind === "failed" && event.part === "sequencer"),
+    );
     await Promise.all([first.stop(), second.stop()]);
     await (await start(chain, directory, { states: later })).stop();
   });
@@ -172,7 +180,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     const chain = new MemoryChain();
     fund(chain, 3);
     const running = await begin(newDirectory(), chain, { checkpointBytes: 100 });
-    await until(() => running.events.some(({ kind }) => kind === "checkpointed"));
+    await until("a checkpoint is written", () => running.events.some(({ kind }) => kind === "checkpointed"));
     await running.stop();
   });
 
@@ -183,7 +191,10 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     const first = await begin(directory, chain, { checkpointBytes: 1 });
     for (let nonce = 0n; nonce < 4n; nonce++) {
       await first.sequencer.intake.submit(SOURCE, [signed(transfer(0, nonce + 1n), 0, nonce)]);
-      await until(() => first.sequencer.state?.engine.open === undefined && first.sequencer.unposted === 0);
+      await until(
+        "all batches are sealed and posted",
+        () => first.sequencer.state?.engine.open === undefined && first.sequencer.unposted === 0,
+      );
     }
     expect(first.events.filter(({ kind }) => kind === "checkpointed").length).to.be.greaterThan(2);
     const root = first.sequencer.state?.engine.ledger.state().root;

@@ -2,7 +2,8 @@ import { expect } from "chai";
 import type { LogSession, LogStore, SequencerLog } from "../../../../../relayer/layer2/sequencer/storage/logPort";
 import { describeOnBothLogs } from "../../../../support/layer2/bothLogs";
 import { beginSession, bytesOf, createLog, openLog, textsOf, write } from "../../../../support/layer2/logSessions";
-import { newDirectory, testLogs, until } from "../../../../support/layer2/sequencer";
+import { newDirectory, testLogs } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 describeOnBothLogs("a store of the sequencer's log", () => {
   let store: LogStore;
@@ -34,7 +35,10 @@ describeOnBothLogs("a store of the sequencer's log", () => {
   /** Adds a checkpoint, and waits until it is stored. */
   async function checkpoint(batch: bigint, oldest: bigint, state = bytesOf(`state ${batch}`)): Promise<void> {
     await log.checkpoint(batch, oldest, state);
-    await until(async () => !store.isShared || (await openLog(session)).checkpoints.at(-1)?.batch === batch);
+    await until(
+      `the checkpoint of batch ${batch} is stored`,
+      async () => !store.isShared || (await openLog(session)).checkpoints.at(-1)?.batch === batch,
+    );
   }
 
   it("keeps records in order, whether their writes overlap or are left to the close", async () => {

@@ -23,7 +23,8 @@ import {
   textsOf,
   write,
 } from "../../../../support/layer2/logSessions";
-import { newDirectory, until } from "../../../../support/layer2/sequencer";
+import { newDirectory } from "../../../../support/layer2/sequencer";
+import { until } from "../../../../support/until";
 
 const LOAN = { name: "one.json", lender: "0x1", to: "0x2", shareBps: 1, until: 2, size: 0.5 };
 const reasonOf = async (failing: Promise<unknown>): Promise<string> => (await errorOf(failing, SessionEnded)).reason;
@@ -87,7 +88,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     "replace the log": async ({ session }) => (await session.create(9n, bytesOf("late")))([]),
     "publish a checkpoint": async ({ log, session }) => {
       await log.checkpoint(9n, 9n, bytesOf("late"));
-      await until(() => session.ended.aborted);
+      await until("the session ends", () => session.ended.aborted);
       session.ended.throwIfAborted();
     },
     "store a delegation": ({ session }) => session.loans.put({ ...LOAN, name: "late.json" }),
@@ -119,11 +120,11 @@ describe("the sequencer's log in PostgreSQL", () => {
         () => true,
         () => false,
       );
-      await until(async () => (await waiting()) > 0);
+      await until("a statement waits for the lock", async () => (await waiting()) > 0);
       const reading = standby.session.acquire().then(async () => textsOf(await openLog(standby.session)));
       let hasRead = false;
       void reading.finally(() => (hasRead = true));
-      await until(async () => hasRead || (await waiting()) > 1);
+      await until("the read finishes or waits for the lock too", async () => hasRead || (await waiting()) > 1);
       await client.query("rollback");
       return Promise.all([writing, reading]);
     });
@@ -173,9 +174,13 @@ describe("the sequencer's log in PostgreSQL", () => {
       for (; !isWaiting; confirmed++) await write(log, texts[texts.push(`${confirmed}`) - 1]!);
     })();
     const WAITING = "from pg_stat_activity where wait_event = 'SyncRep' and query like '%isWritten%'";
-    await until(async () => (isWaiting = (await query(`select ${WAITING}`)).length > 0));
+    await until(
+      "a write waits for the replica",
+      async () => (isWaiting = (await query(`select ${WAITING}`)).length > 0),
+    );
     await query(`select pg_cancel_backend(pid) ${WAITING}`);
     await until(
+      "the canceled write is confirmed or retried",
       async () => confirmed === texts.length || (failures.length > 0 && (await query(`select ${WAITING}`)).length > 0),
     );
     expect(confirmed).to.equal(texts.length - 1);
@@ -235,7 +240,10 @@ describe("the sequencer's log in PostgreSQL", () => {
     pruned: async ({ log }) => {
       for (const text of ["b", "c"]) await write(log, text);
       await log.checkpoint(9n, 9n, bytesOf("state 9"));
-      await until(async () => (await query("select from sequencer_frames where scope = $1")).length === 1);
+      await until(
+        "only one frame is left",
+        async () => (await query("select from sequencer_frames where scope = $1")).length === 1,
+      );
       await write(log, "x", "y", "z");
     },
   };
@@ -256,7 +264,10 @@ describe("the sequencer's log in PostgreSQL", () => {
     const follows = async (): Promise<boolean> => {
       if (steps.shift() !== true) return false;
       await log.checkpoint(9n, 9n, bytesOf("state 9"));
-      await until(async () => (await query("select from sequencer_frames where scope = $1")).length === 1);
+      await until(
+        "only one frame is left",
+        async () => (await query("select from sequencer_frames where scope = $1")).length === 1,
+      );
       return write(log, "c").then(() => true);
     };
     expect(await textsOf(following, 0, follows)).to.deep.equal(["a", "b", "c"]);
@@ -266,7 +277,10 @@ describe("the sequencer's log in PostgreSQL", () => {
   it("deletes the parts of an unfinished checkpoint after a takeover", async () => {
     await (await lead("a")).session.create(9n, bytesOf("never", "finished", "at all"));
     const { log } = await takeOver();
-    await until(async () => (await query("select from sequencer_checkpoint_parts where scope = $1")).length === 2);
+    await until(
+      "only two checkpoint parts are left",
+      async () => (await query("select from sequencer_checkpoint_parts where scope = $1")).length === 2,
+    );
     expect(`${await log.readCheckpoint(log.checkpoints[0]!)}`).to.equal("state 0");
   });
 
