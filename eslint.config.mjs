@@ -13,9 +13,9 @@ const RESTRICTED_SYNTAX = [
   },
 ];
 
-/** A loop that runs until a condition holds, or a counted loop that returns early. */
-const OPEN_LOOP =
-  ":matches(WhileStatement, DoWhileStatement, ForStatement:not([test]), ForStatement:has(ReturnStatement))";
+/** A counted loop that retries a step, and returns as soon as it succeeds. */
+const RETRY_LOOP = "ForStatement:has(IfStatement > ReturnStatement, TryStatement > BlockStatement > ReturnStatement)";
+const OPEN_LOOP = `:matches(WhileStatement, DoWhileStatement, ForStatement:not([test]), ${RETRY_LOOP})`;
 /** A loop that runs until it is told to stop generates load or plays an actor, and does not poll. */
 const STOPPABLE = ":has(MemberExpression[property.name=/^(aborted|isStopped)$/])";
 const PAUSE_NAME = "/^(delay|sleep|pause|setTimeout|setImmediate|waitForTimeout)$/";

@@ -13,7 +13,6 @@ import { EventStore, type EventTables } from "../../../services/nostr/storage/ev
 import { openChat, rawLink, startChatRelay } from "../../support/scenes/chatScene";
 import { startPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/until";
 import vector from "../../vectors/rustNostrChat.json";
 
 const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: ChatError) => code);
@@ -36,7 +35,7 @@ describe("Friends and chat", () => {
 
   async function befriend(one: Player, other: Player): Promise<void> {
     await one.chat.befriend(other.account);
-    await until("the friend request arrives", () => other.chat.requests.some(({ from }) => from === one.key));
+    await other.until("the friend request arrives", () => other.chat.requests.some(({ from }) => from === one.key));
     await other.chat.befriend(one.account);
   }
 
@@ -153,12 +152,12 @@ describe("Friends and chat", () => {
     for (const member of [bob, eve]) await befriend(ann, member);
     const id = await ann.chat.saveTeam("Owls", [bob.key, eve.key]);
     await bob.chat.send(id, "before");
-    await until("Eve receives the first text", () => eve.texts().includes("before"));
+    await eve.until("Eve receives the first text", () => eve.texts().includes("before"));
     const link = keep(await rawLink(relay.origin, eve.secret));
     const before = await link.query({ kinds: [CHAT_KINDS.wrap] });
     await ann.chat.saveTeam("Owls", [bob.key], id);
     await bob.chat.send(id, "after");
-    await until("Ann receives the second text", () => ann.texts().includes("after"));
+    await ann.until("Ann receives the second text", () => ann.texts().includes("after"));
     expect(await link.query({ kinds: [CHAT_KINDS.wrap] })).to.have.length(before.length);
     expect(await codeOf(eve.chat.send(id, "still here"))).to.equal("NOT_A_MEMBER");
     expect(await codeOf(ann.chat.saveTeam("Eleven", [..."0123456789"]))).to.equal("BAD_TEAM");
@@ -167,7 +166,7 @@ describe("Friends and chat", () => {
   it("tells only friends who is online, and hides a blocked player [NOSTR-12]", async () => {
     const [ann, bob] = [await player(), await player()];
     const sees = (state: string) =>
-      until(`Ann sees Bob as ${state}`, () => ann.chat.friendStates.get(bob.key) === state);
+      ann.until(`Ann sees Bob as ${state}`, () => ann.chat.friendStates.get(bob.key) === state);
     await ann.chat.befriend(bob.account);
     await sees("none");
     await bob.chat.befriend(ann.account);
@@ -184,7 +183,7 @@ describe("Friends and chat", () => {
   it("passes phrases between strangers at a table, and text only once both allow it", async () => {
     const [ann, bob] = [await player(), await player()];
     const seat = (own: Player, other: Player) => {
-      const talk = new TableTalk(own.chat, "7", { own: own.account, others: [other.account] }, () => undefined);
+      const talk = new TableTalk(own.chat, "7", { own: own.account, others: [other.account] }, own.onChange);
       own.emitter.on("line", (from: string, text: string) => void talk.hear(from, text).catch(() => undefined));
       return talk;
     };
@@ -197,11 +196,11 @@ describe("Friends and chat", () => {
       JSON.stringify({ table: "7", time: Date.now() + 100, allows: true, text: "rude" }),
     );
     await ann.chat.sendLine(bob.key, JSON.stringify({ table: "7", time: 1e15, allows: true, phrase: "hello" }));
-    await until("Bob hears a line", () => bobs.lines.length > 0);
+    await bob.until("Bob hears a line", () => bobs.lines.length > 0);
     expect(bobs.lines).to.deep.equal([{ account: ann.account, phrase: "hello" }]);
     await bobs.allow(true);
     await bobs.say({ text: "nice to meet you" });
-    await until("Ann hears the reply", () => anns.lines.some(({ text }) => text === "nice to meet you"));
+    await ann.until("Ann hears the reply", () => anns.lines.some(({ text }) => text === "nice to meet you"));
   });
 
   it("carries a message between two relays on one PostgreSQL", async () => {
@@ -212,6 +211,6 @@ describe("Friends and chat", () => {
     const [ann, bob] = [await start(), await start()];
     await befriend(ann, bob);
     await bob.chat.send(await bob.chat.saveTeam("Owls", [ann.key]), "hello");
-    await until("Ann receives the greeting", () => ann.texts().includes("hello"));
+    await ann.until("Ann receives the greeting", () => ann.texts().includes("hello"));
   });
 });

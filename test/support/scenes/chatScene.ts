@@ -44,12 +44,25 @@ export async function openChat(
 ) {
   const [wallet, secret, emitter] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
   const account = wallet.address.toLowerCase();
+  let changes = 0;
+  const onChange = (): void => {
+    changes += 1;
+  };
   const onLine = (from: string, text: string): void => void emitter.emit("line", from, text);
-  const chat = new Chat({ ...realm, origin, account, secret, connect, onChange: () => undefined, onLine });
+  const chat = new Chat({ ...realm, origin, account, secret, connect, onChange, onLine });
+  /** Checks again only after the chat has reported a change, as a page does. */
+  const untilShown = (condition: string, check: () => boolean) => {
+    let checked: number | undefined;
+    return until(condition, () => {
+      if (checked === changes) return false;
+      checked = changes;
+      return check();
+    });
+  };
   const sign: SignBinding = async ({ domain, types, message }) =>
     Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized;
   chat.open();
-  await until("the chat is connected", () => chat.state !== "connecting");
+  await untilShown("the chat is connected", () => chat.state !== "connecting");
   const texts = () => chat.shown.filter(({ purpose }) => purpose === "text").map(({ text }) => text);
   return {
     chat,
@@ -58,6 +71,8 @@ export async function openChat(
     ownerKey,
     secret,
     emitter,
+    onChange,
+    until: untilShown,
     sign,
     texts,
     close: () => chat.close(),

@@ -1,3 +1,4 @@
+import { computed } from "@preact/signals";
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { around, isClaimable, parseCell } from "../../../web/src/features/world/land/grid";
@@ -21,6 +22,11 @@ describe("Land", () => {
     Object.fromEntries(
       [...land.contents.value].map(([key, { problem, parts }]) => [key, problem?.code ?? parts?.length !== 0]),
     );
+  /** Checks again only after a signal has changed, as a page does. */
+  const untilShown = (condition: string, check: () => boolean) => {
+    const isMet = computed(check);
+    return until(condition, () => isMet.value);
+  };
 
   it("leaves each bad parcel empty with its reason, and its neighbours whole [WORLD-6]", async () => {
     const oak = host.pin(KIT.oak);
@@ -32,24 +38,24 @@ describe("Land", () => {
     host.build(1, -1, [{ ...oak, size: 2 ** 22 }, oak]);
     host.build(2, 2, [oak]);
     land = new Land([host.origin], { x: 0, y: 0 });
-    await until("all seven parcels are loaded", () => land.contents.value.size === 7);
+    await untilShown("all seven parcels are loaded", () => land.contents.value.size === 7);
     expect(states()).to.deep.equal({
       ...{ "0,1": "WRONG_SIZE", "1,0": "BOX", "-1,0": "FILE_MISSING", "0,-1": "NOT_A_SCENE" },
       ...{ "1,1": "BLOCKED", "1,-1": "BYTES", "2,2": true },
     });
     // A builder uploads after its transaction.
     host.pin(KIT.pond);
-    await until("the parcel with the late file is loaded", () => states()["-1,0"] === true);
+    await untilShown("the parcel with the late file is loaded", () => states()["-1,0"] === true);
   });
 
   it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others [WORLD-8]", async () => {
     const oak = host.pin(KIT.oak);
     for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
     land = new Land([host.origin], { x: 20, y: 0 });
-    await until("25 parcels are loaded", () => land.contents.value.size === 25);
+    await untilShown("25 parcels are loaded", () => land.contents.value.size === 25);
     expect(host.asked.slice(1, 4)).to.include(`/ipfs/${host.parcels.get("20,0")?.scene?.cid}`);
     land.moveTo({ x: 21, y: 0 });
-    await until(
+    await untilShown(
       "the parcels around the new position are loaded",
       () => land.contents.value.size === 25 && land.contents.value.has("23,2"),
     );
@@ -61,10 +67,10 @@ describe("Land", () => {
     const locked = fileIdOf(Buffer.from("sealed"));
     host.build(1, 0, [{ ...locked, lock: { item: "7", keyServer: "ab".repeat(32) } }]);
     land = new Land([host.origin], { x: 1, y: 0 });
-    await until("the parcel's locked model is listed", () => land.contents.value.get("1,0")?.locked?.length === 1);
+    await untilShown("the parcel's locked model is listed", () => land.contents.value.get("1,0")?.locked?.length === 1);
     land.given.set(`${locked.cid} ${locked.size}`, KIT.oak);
     land.reload({ x: 1, y: 0 });
-    await until("the opened model is loaded", () => states()["1,0"] === true);
+    await untilShown("the opened model is loaded", () => states()["1,0"] === true);
     expect(land.contents.value.get("1,0")?.locked).to.deep.equal([]);
     expect(host.asked).not.to.include(`/ipfs/${locked.cid}`);
   });
