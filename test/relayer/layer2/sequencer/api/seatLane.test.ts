@@ -215,7 +215,11 @@ describe("The seat lane", () => {
       for (const token of ["", opponent])
         expect((await once((await connect(seats, token)).socket, "close"))[0]).to.equal(1_013);
       expect(seats.forwarded).to.be.at.most(16);
-      await until("the opponent is rate-limited", async () => (await seats.send(path, opponent)).status === 429);
+      // Each check sends many requests, because the limit refills between two checks.
+      await until("the opponent is rate-limited", async () => {
+        for (let sent = 0; sent < 1_000; sent++) if ((await seats.send(path, opponent)).status === 429) return true;
+        return false;
+      });
 
       const { ask } = await connect(seats, victim);
       expect(await ask({ subscribe: { sessions: [seats.session.index] } })).to.have.nested.property("session.phase");
