@@ -24,6 +24,7 @@ import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
 import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
+import "./tools/hardhat/traceRelease";
 import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
 import { isLocalChain } from "./deploy/parameters/localChain";
 import { TASK_MODULES } from "./tasks";

@@ -1,9 +1,14 @@
-/** Number of operations that a random test runs: a fifth of them; all with `--deep` (`DEEP=1`), as in the hosted workflow. */
-export const operationCount = (all: number): number => (process.env.DEEP === "1" ? all : Math.ceil(all / 5));
+/** True in a full run, which `.ci/full` and `npm run test:e2e -- --deep` select by setting `DEEP=1`. */
+const IS_FULL_RUN = process.env.DEEP === "1";
 
-/** Seeds that a random test runs with: the first one, if a single run reaches every state; all with `DEEP=1`. */
-export const seedsOf = <Seed>(all: readonly Seed[]): readonly Seed[] =>
-  process.env.DEEP === "1" ? all : all.slice(0, 1);
+/** Returns the size of a test's loop or input: `full` in a full run, and the cheaper `short` in any other. */
+export const scaled = <Size>(short: Size, full: Size): Size => (IS_FULL_RUN ? full : short);
+
+/** Returns the number of operations that a random test runs: all of them in a full run, and otherwise a fifth. */
+export const operationCount = (all: number): number => scaled(Math.ceil(all / 5), all);
+
+/** Returns the seeds that a random test runs with, if a single run reaches every state: all, or only the first. */
+export const seedsOf = <Seed>(all: readonly Seed[]): readonly Seed[] => scaled(all.slice(0, 1), all);
 
 /**
  * Repeats a random operation as often as `operationCount` says, and then until the test has reached everything that it

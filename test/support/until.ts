@@ -1,11 +1,7 @@
-import { getPriority } from "node:os";
-
 // These are read once, so that a test that mocks the timers does not affect a wait.
 const { setTimeout, clearTimeout } = globalThis;
 
 const DEFAULT_TIMEOUT_MS = 60_000;
-/** Background jobs only get the CPU time that other processes leave, so their time limits are longer. */
-const TIMEOUT_FACTOR = getPriority() > 0 ? 10 : 1;
 /** A pause is this fraction of the time waited so far, so that short waits end promptly and long ones use little CPU. */
 const PAUSE_FRACTION = 0.05;
 const MAX_PAUSE_MS = 250;
@@ -39,7 +35,7 @@ export async function until<Value>(
     timer = setTimeout(() => {
       isExpired = true;
       resolve();
-    }, timeout * TIMEOUT_FACTOR);
+    }, timeout);
   });
   try {
     while (true) {

@@ -26,6 +26,7 @@ import {
   type PostedBatch,
 } from "../../support/layer2/rollup";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
+import { scaled } from "../../support/operationCount";
 
 const TERMS = { ...PARAMS, rates: RATES };
 const PHRASE = "test test test test test test test test test test test junk";
@@ -35,7 +36,7 @@ const WEEK_OF_LEAVES = 1_234_285;
 /** Commitment and proof of a blob of zeros: the point at infinity. */
 const INFINITY = `0xc0${"00".repeat(47)}`;
 const ZERO_BLOB = { data: new Uint8Array(BLOB_BYTES), commitment: INFINITY, proof: INFINITY };
-const ROLLBACKS = process.env.DEEP === "1" ? 1_000 : 20;
+const ROLLBACKS = scaled(20, 1_000);
 
 async function deployIdle() {
   const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");

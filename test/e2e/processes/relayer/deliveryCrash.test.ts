@@ -13,6 +13,7 @@ import { startAnvil } from "../../../../devnet/nodes/nodes";
 import type { CrashReport } from "./crashChild";
 import { epochOf } from "../../../support/scenes/operators";
 import { RealChain, laneBetween } from "../../../relayer/cassini/support/realChains";
+import { scaled } from "../../../support/operationCount";
 
 const REPOSITORY = join(__dirname, "../../../..");
 const CHILD = join(__dirname, "crashChild.ts");
@@ -20,7 +21,7 @@ const CHILD = join(__dirname, "crashChild.ts");
 const MAX_POINTS = 600;
 
 /** One of so many points is tried; `--deep` tries all of them. */
-const STRIDE = process.env.DEEP === "1" ? 1 : 10;
+const STRIDE = scaled(10, 1);
 
 describe("a relayer that is killed at every await of the delivery path", function () {
   this.timeout(1_200_000);

@@ -282,8 +282,10 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       const [result] = await sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, nonce)]);
       if (result === undefined || !("receipt" in result)) throw new Error("The transfer was rejected.");
       const { batch } = result.receipt.place;
-      await until(() => events.some((event) => event.kind === "checkpointed" && event.batch === batch));
-      await until(() => sequencer.progress.posted >= batch);
+      await until(`batch ${batch} has a checkpoint`, () =>
+        events.some((event) => event.kind === "checkpointed" && event.batch === batch),
+      );
+      await until(`batch ${batch} is posted`, () => sequencer.progress.posted >= batch);
       return batch;
     };
     const final = await postTransfer(0n);
@@ -295,7 +297,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
 
     chain.batches.splice(Number(final) + 1);
     const second = await start(chain, directory);
-    await until(() => chain.latest.batch.number >= batch.number);
+    await until("the batch is posted again", () => chain.latest.batch.number >= batch.number);
     expect(chain.latest.batch.state).to.deep.equal(batch.state);
     expect(balance(second, 1)).to.equal(1_000_028n);
     await second.stop();

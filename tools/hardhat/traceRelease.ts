@@ -1,0 +1,35 @@
+import { extendProvider } from "hardhat/config";
+import { HARDHAT_NETWORK_NAME, ProviderWrapper } from "hardhat/plugins";
+import type { RequestArguments } from "hardhat/types";
+
+/** The time that the chain may work between two collections. It records roughly a megabyte of traces per millisecond. */
+const BUSY_MS = 50;
+
+/**
+ * Frees the traces of the in-process chain promptly. The chain records every EVM step of a request, and keeps the record
+ * in native memory until the response object is collected. V8 cannot see that memory, so gigabytes of it would build up
+ * between two of its own collections. A collection of the young generation is enough, and is cheap.
+ */
+class TraceReleasingProvider extends ProviderWrapper {
+  private busyMs = 0;
+
+  async request(args: RequestArguments): Promise<unknown> {
+    if (this.busyMs > BUSY_MS) {
+      this.busyMs = 0;
+      globalThis.gc?.({ type: "minor" });
+    }
+    const start = performance.now();
+    try {
+      return await this._wrappedProvider.request(args);
+    } finally {
+      this.busyMs += performance.now() - start;
+    }
+  }
+}
+
+// Only the processes that run tests have access to the garbage collector.
+if (globalThis.gc !== undefined) {
+  extendProvider((provider, _config, network) =>
+    network === HARDHAT_NETWORK_NAME ? new TraceReleasingProvider(provider) : provider,
+  );
+}
