@@ -13,11 +13,13 @@ export const TEST_HEAP_FLAGS = [
   "--expose-gc",
 ] as const;
 
-/**
- * Environment variables for processes that run many tests. By default, the allocator of Hardhat's chain returns freed
- * memory to the operating system after 10 ms, and that memory must be zeroed again for the next call.
- */
-export const TEST_ENVIRONMENT = { MIMALLOC_PURGE_DELAY: "2000" } as const;
+/** Settings of the memory allocator of Hardhat's chain, for processes that run many tests. */
+export const TEST_ENVIRONMENT = {
+  // By default, freed memory returns to the operating system after 10 ms, and must be zeroed again for the next call.
+  MIMALLOC_PURGE_DELAY: "2000",
+  // Requests run on changing threads. Without a limit, each of them would keep the memory of its largest request.
+  MIMALLOC_TARGET_SEGMENTS_PER_THREAD: "2",
+} as const;
 
 /** The time after which a test of `npm test` counts as hanging. The slowest of them needs a few CPU seconds. */
 export const TIMEOUT_MS = 100_000;

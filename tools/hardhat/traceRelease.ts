@@ -1,9 +1,18 @@
+import { setImmediate } from "node:timers/promises";
 import { extendProvider } from "hardhat/config";
 import { HARDHAT_NETWORK_NAME, ProviderWrapper } from "hardhat/plugins";
 import type { RequestArguments } from "hardhat/types";
 
 /** The time that the chain may work between two collections. It records roughly a megabyte of traces per millisecond. */
 const BUSY_MS = 50;
+
+async function collectResponses(): Promise<void> {
+  // The last response is reachable until its promise chain has ended.
+  await setImmediate();
+  globalThis.gc?.({ type: "minor" });
+  // Node.js runs the finalizers of native objects in the next turn of the event loop.
+  await setImmediate();
+}
 
 /**
  * Frees the traces of the in-process chain promptly. The chain records every EVM step of a request, and keeps the record
@@ -16,7 +25,7 @@ class TraceReleasingProvider extends ProviderWrapper {
   async request(args: RequestArguments): Promise<unknown> {
     if (this.busyMs > BUSY_MS) {
       this.busyMs = 0;
-      globalThis.gc?.({ type: "minor" });
+      await collectResponses();
     }
     const start = performance.now();
     try {
