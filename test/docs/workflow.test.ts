@@ -7,6 +7,7 @@ import * as z from "zod";
 const FOLDER = ".github/workflows";
 
 const workflowSchema = z.object({
+  on: z.record(z.string(), z.unknown()),
   permissions: z.record(z.string(), z.string()),
   jobs: z.record(
     z.string(),
@@ -18,7 +19,6 @@ const workflowSchema = z.object({
           matrix: z.object({
             node: z.array(z.string()).optional(),
             os: z.array(z.string()).optional(),
-            shard: z.array(z.number()).optional(),
           }),
         })
         .optional(),
@@ -65,7 +65,7 @@ describe("Dependabot", () => {
 });
 
 describe("The workflows of hosted CI", () => {
-  it("run scripts that package.json has, `check` and `test:e2e` among them", async () => {
+  it("run scripts that package.json has, `release` and `docs:build` among them", async () => {
     const { scripts } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
     const steps = (await workflows()).flatMap(({ jobs }) => Object.values(jobs).flatMap((job) => job.steps));
     const commands = steps.flatMap(({ run }) => (run === undefined ? [] : [run]));
@@ -73,7 +73,7 @@ describe("The workflows of hosted CI", () => {
       Array.from(command.matchAll(/npm run ([\w:]+)/g), ([, name = ""]) => name),
     );
     expect(run.filter((name) => scripts[name] === undefined)).to.deep.equal([]);
-    expect(run).to.include.members(["check", "test:e2e", "release", "docs:build"]);
+    expect(run).to.include.members(["release", "docs:build"]);
   });
 
   it("run both commands of the README on ARM, macOS and Windows", async () => {
@@ -82,11 +82,22 @@ describe("The workflows of hosted CI", () => {
     expect(job?.steps.map(({ run }) => run)).to.include.members(["npm start -- --once", "npm test"]);
   });
 
-  it("run every shard of the end-to-end tests", async () => {
-    const [job] = (await workflows()).flatMap(({ jobs }) => jobs["end-to-end"] ?? []);
-    const count = Number(/--shard .*\/(\d+)$/.exec(job?.steps.at(-1)?.run ?? "")?.[1]);
-    expect(count).to.be.greaterThan(1);
-    expect(job?.strategy?.matrix.shard).to.deep.equal(Array.from({ length: count }, (_, index) => index + 1));
+  it("run `.ci/run` for every pull request, and `.ci/full` on a schedule", async () => {
+    const all = await workflows();
+    const commandsOn = (event: string): string[] =>
+      all
+        .filter(({ on }) => event in on)
+        .flatMap(({ jobs }) => Object.values(jobs))
+        .flatMap(({ steps }) => steps.map(({ run = "" }) => run.split(" ")[0] ?? ""));
+    expect(commandsOn("pull_request")).to.include(".ci/run");
+    expect(commandsOn("schedule")).to.include(".ci/full");
+  });
+
+  it("publish a release only after the full run has passed", async () => {
+    const { jobs } = parse(await readFile(posix.join(FOLDER, "release.yml"), "utf8")) as {
+      readonly jobs: Readonly<Record<string, { readonly uses?: string; readonly needs?: readonly string[] }>>;
+    };
+    expect(jobs.publish?.needs?.map((name) => jobs[name]?.uses)).to.include(`./${FOLDER}/full.yml`);
   });
 
   it("never run the project's code or dependencies in a job that can write to the repository", async () => {

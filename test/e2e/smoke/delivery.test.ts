@@ -1,15 +1,15 @@
 import { expect } from "chai";
-import { opposite } from "../../../../relayer/cassini/lane";
-import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
-import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
-import { RelayerError } from "../../../../runtime/errors";
-import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
-import { startAnvil, startHardhatNode } from "../../../../devnet/nodes/nodes";
-import { Operator, StorePeer, epochOf, realClock } from "../../../support/scenes/operators";
-import { accountOf } from "../../../support/localAccounts";
-import { RealChain, laneBetween } from "../../../relayer/cassini/support/realChains";
-import { LONG_WAIT, until } from "../../../support/until";
+import { opposite } from "../../../relayer/cassini/lane";
+import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
+import { RelayerError } from "../../../runtime/errors";
+import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
+import { startAnvil, startHardhatNode } from "../../../devnet/nodes/nodes";
+import { Operator, StorePeer, epochOf, realClock } from "../../support/scenes/operators";
+import { accountOf } from "../../support/localAccounts";
+import { RealChain, laneBetween } from "../../relayer/cassini/support/realChains";
+import { LONG_WAIT, until } from "../../support/until";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Time limit of a wait; generous, for a busy machine. */

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
-import type { Playground } from "../../../devnet/site/playground";
-import { until } from "../../support/until";
-import { audit, expectAccessible, picture } from "./audit";
+import type { Playground } from "../../../../devnet/site/playground";
+import { until } from "../../../support/until";
+import { audit, expectAccessible, picture } from "../../browser/audit";
 import {
   SLOW,
   accountOf,
@@ -16,10 +16,22 @@ import {
   see,
   useWallet,
   whileWatching,
-} from "./holder";
-import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
-import { playground } from "./playground";
-import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, playDice, playOut, showHand, turn } from "./table";
+} from "../../browser/holder";
+import { newPerson, pressAsPlayer, startBrowser, type Person } from "../../browser/person";
+import { playground } from "../../browser/playground";
+import {
+  boardOf,
+  bySeats,
+  chooseTable,
+  follow,
+  invite,
+  mark,
+  meet,
+  playDice,
+  playOut,
+  showHand,
+  turn,
+} from "../../browser/table";
 
 /** Time limit for a batch to become final. */
 const FINAL_MS = 150_000;

@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { MaxUint256, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
-import { AMPLE_GAS } from "../../../devnet/economy";
-import { ACCOUNTS } from "../../../devnet/network";
-import type { Playground } from "../../../devnet/site/playground";
-import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
-import { until } from "../../support/until";
-import { audit } from "./audit";
-import { SLOW, accountOf, act, balance, button, confirm, position, see } from "./holder";
-import { newPerson, startBrowser, type Person } from "./person";
-import { startPublicPlayground } from "./playground";
-import { chooseTable } from "./table";
+import { AMPLE_GAS } from "../../../../devnet/economy";
+import { ACCOUNTS } from "../../../../devnet/network";
+import type { Playground } from "../../../../devnet/site/playground";
+import { SWAP_ROUTER } from "../../../../protocol/abi/swapRouter";
+import { until } from "../../../support/until";
+import { audit } from "../audit";
+import { SLOW, accountOf, act, balance, button, confirm, position, see } from "../holder";
+import { newPerson, startBrowser, type Person } from "../person";
+import { startPublicPlayground } from "../playground";
+import { chooseTable } from "../table";
 
 /** A pool in which 100 COS cost 0.01 BNB, and which is so deep that the players do not move each other's price. */
 const POOL = { cos: parseEther("2000000"), bnb: parseEther("200") };

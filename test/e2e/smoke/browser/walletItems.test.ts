@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { NonceManager, Wallet, ZeroAddress, getCreateAddress, parseEther } from "ethers";
 import type { Page } from "playwright-core";
-import { AMPLE_GAS } from "../../../devnet/economy";
-import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
-import { KIND, assetId } from "../../../protocol/game/assetId";
-import { audit, picture } from "./audit";
+import { AMPLE_GAS } from "../../../../devnet/economy";
+import { ACCOUNTS, type LocalChain } from "../../../../devnet/network";
+import { KIND, assetId } from "../../../../protocol/game/assetId";
+import { audit, picture } from "../../browser/audit";
 import {
   SLOW,
   act,
@@ -19,9 +19,9 @@ import {
   sendAcross,
   useWallet,
   whileWatching,
-} from "./holder";
-import { newPerson, startBrowser } from "./person";
-import { playground } from "./playground";
+} from "../../browser/holder";
+import { newPerson, startBrowser } from "../../browser/person";
+import { playground } from "../../browser/playground";
 
 /** Creates a contract whose code is STOP, which answers no hook. */
 const REJECTING_RECEIVER = "0x6001600c60003960016000f300";

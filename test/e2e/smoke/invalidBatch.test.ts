@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { createKzg } from "../../../../relayer/layer2/kzg/kzg";
-import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
-import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
-import { accountOf } from "../../../support/localAccounts";
+import { createKzg } from "../../../relayer/layer2/kzg/kzg";
+import { freePort, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
+import { accountOf } from "../../support/localAccounts";
 import {
   Layer2,
   PARAMS,
@@ -15,9 +15,9 @@ import {
   deployRollupFrom,
   type PostedBatch,
   type RollupFixture,
-} from "../../../support/layer2/rollup";
-import { writeRollupDeployment } from "../../../support/deploymentFile";
-import { LONG_WAIT, until } from "../../../support/until";
+} from "../../support/layer2/rollup";
+import { writeRollupDeployment } from "../../support/deploymentFile";
+import { LONG_WAIT, until } from "../../support/until";
 
 /** Longer than any step takes on a busy machine. */
 const TIMEOUT_MS = 240_000;

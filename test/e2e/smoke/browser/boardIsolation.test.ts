@@ -6,18 +6,18 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
 import { launch, type Browser, type Page } from "puppeteer-core";
-import { blocksOf } from "../../../protocol/files/blocks";
-import { ensureBuilt } from "../../../tools/build/targets.cjs";
-import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
-import { until } from "../../support/until";
-import { findChromium } from "./chromium";
-import { engineBoard } from "./engineBoard";
-import { startFirefox } from "./firefox";
-import { SLOW } from "./holder";
+import { blocksOf } from "../../../../protocol/files/blocks";
+import { ensureBuilt } from "../../../../tools/build/targets.cjs";
+import { startOriginsScene, type OriginsScene } from "../../../support/scenes/originsScene";
+import { until } from "../../../support/until";
+import { findChromium } from "../../browser/chromium";
+import { engineBoard } from "../../browser/engineBoard";
+import { startFirefox } from "../../browser/firefox";
+import { SLOW } from "../../browser/holder";
 
 // These tests use Puppeteer, because Playwright cannot drive an unmodified Firefox.
 
-const BOARD = readFileSync(join(__dirname, "hostileBoard.html"));
+const BOARD = readFileSync(join(__dirname, "../../browser/hostileBoard.html"));
 
 function startChromium(): Promise<Browser> {
   const executablePath = findChromium();

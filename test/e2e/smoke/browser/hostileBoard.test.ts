@@ -7,16 +7,16 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Frame, Page } from "playwright-core";
-import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import type { TableMessage } from "../../../protocol/game/tableProtocol";
-import { publish } from "../../../sdk/command/publish";
-import { withStudio } from "../../../sdk/command/studio";
-import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/until";
-import { SLOW, button, see } from "./holder";
-import { newPerson, startBrowser } from "./person";
-import { playground } from "./playground";
-import { meet, turn } from "./table";
+import { SAMPLE_RULES } from "../../../../protocol/game/sampleRules";
+import type { TableMessage } from "../../../../protocol/game/tableProtocol";
+import { publish } from "../../../../sdk/command/publish";
+import { withStudio } from "../../../../sdk/command/studio";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { until } from "../../../support/until";
+import { SLOW, button, see } from "../../browser/holder";
+import { newPerson, startBrowser } from "../../browser/person";
+import { playground } from "../../browser/playground";
+import { meet, turn } from "../../browser/table";
 
 describe("A hostile board at a table with stakes", () => {
   let browser: Browser;
@@ -62,8 +62,8 @@ describe("A hostile board at a table with stakes", () => {
     foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
     attack = `attack("${foreign}", "127.0.0.1:${stun.address().port}")`;
     const [site, key] = [(await playground()).webApp.url, Wallet.createRandom().privateKey];
-    copyFileSync(join(__dirname, "hostileBoard.html"), join(folder, "board.html"));
-    copyFileSync(join(__dirname, "../../../sdk/template/picture.png"), join(folder, "picture.png"));
+    copyFileSync(join(__dirname, "../../browser/hostileBoard.html"), join(folder, "board.html"));
+    copyFileSync(join(__dirname, "../../../../sdk/template/picture.png"), join(folder, "picture.png"));
     writeFileSync(
       join(folder, "rules.json"),
       JSON.stringify({ deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: 10_000 }),

@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { join } from "node:path";
-import { generator } from "../../../support/random";
-import { newDirectory } from "../../../support/layer2/sequencer";
+import { generator } from "../../support/random";
+import { newDirectory } from "../../support/layer2/sequencer";
 import { FUNDS, SENDERS, type Found } from "./sequencerVictim";
 
 const KILLS = 4;

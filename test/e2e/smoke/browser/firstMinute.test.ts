@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import type { Browser, Locator, Page } from "playwright-core";
-import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import type { Playground } from "../../../devnet/site/playground";
-import { until } from "../../support/until";
-import { audit } from "./audit";
-import { SLOW, button, confirm, link, region, see, useWallet } from "./holder";
-import { ANIMATED, DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
-import { playground } from "./playground";
-import { boardOf, chooseTable, meet } from "./table";
+import type { ReadyNetwork } from "../../../../protocol/api/siteNetwork";
+import type { Playground } from "../../../../devnet/site/playground";
+import { until } from "../../../support/until";
+import { audit } from "../../browser/audit";
+import { SLOW, button, confirm, link, region, see, useWallet } from "../../browser/holder";
+import { ANIMATED, DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "../../browser/person";
+import { playground } from "../../browser/playground";
+import { boardOf, chooseTable, meet } from "../../browser/table";
 
 const LINES = ["012", "345", "678", "036", "147", "258", "048", "246"].map((line) => [...line].map(Number));
 /** The easy bot loses most games to `bestCell`, so this many games without a win mean that something is broken. */

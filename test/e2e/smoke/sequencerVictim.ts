@@ -1,7 +1,7 @@
 import { writeSync } from "node:fs";
-import type { LeafOf } from "../../../../protocol/layer2/ledger/leaves";
-import { MemoryChain, accountOf, balanceOf, fund, signed, start } from "../../../support/layer2/sequencer";
-import { LONG_WAIT, until } from "../../../support/until";
+import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { MemoryChain, accountOf, balanceOf, fund, signed, start } from "../../support/layer2/sequencer";
+import { LONG_WAIT, until } from "../../support/until";
 
 /** Players that send, each its own transfers in order. */
 export const SENDERS = 4;
