@@ -50,6 +50,9 @@ export async function syncFolder(fs: FileSystem, folder: string): Promise<void> 
   const handle = await fs.open(folder, "r");
   try {
     await handle.sync();
+  } catch (error) {
+    // Some file systems, such as network shares, have no way to flush a folder. Any other error is a failed write.
+    if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
   } finally {
     await handle.close();
   }

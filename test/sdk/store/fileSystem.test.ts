@@ -1,0 +1,25 @@
+import { expect } from "chai";
+import { nodeFileSystem, syncFolder, type FileSystem } from "../../../sdk/store/fileSystem";
+
+/** Returns a file system on which flushing fails with an error code. */
+function failingWith(code: string): FileSystem {
+  return {
+    ...nodeFileSystem,
+    canSyncFolders: true,
+    async open() {
+      const handle = await nodeFileSystem.open(__filename, "r");
+      handle.sync = () => Promise.reject(Object.assign(new Error(code), { code }));
+      return handle;
+    },
+  };
+}
+
+describe("syncFolder", () => {
+  it("resolves if the file system cannot flush folders", async () => {
+    await syncFolder(failingWith("EINVAL"), "folder");
+  });
+
+  it("rejects if the disk reports an error", async () => {
+    await expect(syncFolder(failingWith("EIO"), "folder")).to.be.rejectedWith("EIO");
+  });
+});
