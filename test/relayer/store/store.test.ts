@@ -72,8 +72,11 @@ function openEngine(location: StoreLocation): StoreEngine {
   return "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
 }
 
-/** @param freshLocation Names a store that does not exist yet. */
-function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): void {
+/**
+ * @param freshLocation Names a store that does not exist yet.
+ * @param emptyLocation Names a store without data, which may already be migrated.
+ */
+function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>, emptyLocation = freshLocation): void {
   let location: StoreLocation;
   let store: Store;
   const opened: Store[] = [];
@@ -85,7 +88,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
   };
 
   beforeEach(async () => {
-    location = await freshLocation();
+    location = await emptyLocation();
     store = await open();
   });
 
@@ -247,7 +250,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
     it("keeps nothing of a transaction whose process is killed [STORE-1]", async () => {
       const child = spawn(
         process.execPath,
-        ["--import", "tsx", join(__dirname, "storeVictim.ts"), JSON.stringify(location)],
+        ["--require", require.resolve("tsx/cjs"), join(__dirname, "storeVictim.ts"), JSON.stringify(location)],
         { stdio: ["ignore", "pipe", "inherit"] },
       );
       const [output] = (await once(child.stdout, "data")) as [Buffer];
@@ -746,13 +749,17 @@ describe("Store", () => {
 
     before(async () => {
       server = await startPostgres();
+      const migrated = await Store.open({ postgres: await server.createDatabase("migrated") });
+      await migrated.close();
     });
 
     after(() => server.stop());
 
     const freshLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`) });
+    // Copying a migrated database is faster than migrating a new one.
+    const emptyLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`, "migrated") });
 
-    shouldBehaveLikeAStore(freshLocation);
+    shouldBehaveLikeAStore(freshLocation, emptyLocation);
 
     it("commits durable data synchronously if synchronous_commit is off by default [STORE-2] [STORE-5] [CHAIN-5] [EVIDENCE-1]", async () => {
       const { postgres } = await freshLocation();

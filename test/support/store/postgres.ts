@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { Client, escapeIdentifier } from "pg";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { temporaryFolder } from "../temporaryFolder";
 
@@ -13,8 +14,11 @@ const IS_ROOT = process.getuid?.() === 0;
 
 /** A PostgreSQL server process of this test run. */
 export interface LocalPostgres {
-  /** Creates an empty database and returns its URL. */
-  createDatabase(name: string): Promise<string>;
+  /**
+   * Creates a database and returns its URL.
+   * @param original The name of a database to copy, which must have no connections. The default is an empty one.
+   */
+  createDatabase(name: string, original?: string): Promise<string>;
   /** Stops the server, runs `meanwhile`, and restarts it with all committed data. */
   restart(meanwhile: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
@@ -24,7 +28,6 @@ interface EmbeddedServer {
   initialise(): Promise<void>;
   start(): Promise<void>;
   stop(): Promise<void>;
-  createDatabase(name: string): Promise<void>;
 }
 
 type EmbeddedServerClass = new (options: Readonly<Record<string, unknown>>) => EmbeddedServer;
@@ -54,7 +57,7 @@ async function serverIn(directory: string, port: number, output: string[]): Prom
     user: "relayer",
     password: "relayer",
     // Tests open many connections, and the server hashes the password for each one, by default 4,096 times.
-    initdbFlags: ["--no-sync", "--set", "scram_iterations=1"],
+    initdbFlags: ["--no-sync", "--set", "scram_iterations=1", "--wal-segsize=1"],
     persistent: true,
     createPostgresUser: IS_ROOT,
     onLog: (line: string) => output.push(line),
@@ -95,10 +98,20 @@ export async function startPostgres(): Promise<LocalPostgres> {
   } catch (error) {
     throw new Error(`PostgreSQL did not start: ${output.slice(-20).join("")}`, { cause: error });
   }
+  const urlOf = (name: string): string => `postgres://relayer:relayer@127.0.0.1:${port}/${name}`;
   return {
-    async createDatabase(name) {
-      await server.createDatabase(name);
-      return `postgres://relayer:relayer@127.0.0.1:${port}/${name}`;
+    async createDatabase(name, original = "template1") {
+      const client = new Client(urlOf("postgres"));
+      await client.connect();
+      try {
+        // The default strategy also writes every page to the write-ahead log, which is slower.
+        await client.query(
+          `create database ${escapeIdentifier(name)} template ${escapeIdentifier(original)} strategy file_copy`,
+        );
+      } finally {
+        await client.end();
+      }
+      return urlOf(name);
     },
     async restart(meanwhile) {
       await server.stop();
