@@ -95,9 +95,9 @@ export class BscEndpoint {
     server.on("request", (request, response) => void this.handle(request, response));
   }
 
-  /** Starts an endpoint in front of the node at the URL `target`. Port 0 selects any free port. */
-  static async before(target: string, rules = BSC_TESTNET_RULES, port = 0): Promise<BscEndpoint> {
-    const node = new NodeClient(target);
+  /** Starts an endpoint in front of a node, given its URL or a client. Port 0 selects any free port. */
+  static async before(target: string | NodeClient, rules = BSC_TESTNET_RULES, port = 0): Promise<BscEndpoint> {
+    const node = typeof target === "string" ? new NodeClient(target) : target;
     // Extend Node's 5 s default, because a task may leave a connection idle while it reads build artifacts.
     const server = createServer({ keepAliveTimeout: 60_000 });
     try {

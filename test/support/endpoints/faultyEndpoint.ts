@@ -118,12 +118,14 @@ export class FaultyEndpoint {
     setMaxListeners(0, this.stopped.signal);
   }
 
-  static async before(target: string): Promise<FaultyEndpoint> {
+  /** @param target The URL of a node, or a client of one. */
+  static async before(target: string | NodeClient): Promise<FaultyEndpoint> {
     const server = createServer();
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
-    const endpoint = new FaultyEndpoint(new NodeClient(target), server, `http://127.0.0.1:${port}`);
+    const node = typeof target === "string" ? new NodeClient(target) : target;
+    const endpoint = new FaultyEndpoint(node, server, `http://127.0.0.1:${port}`);
     server.on("request", (request, response) => void endpoint.handle(request, response));
     return endpoint;
   }

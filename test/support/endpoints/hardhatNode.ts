@@ -1,10 +1,12 @@
 import { Transaction, toQuantity } from "ethers";
 import { NodeClient } from "../../../devnet/bsc/nodeClient";
-import { nodeRpc, type LocalNode } from "../../../devnet/nodes/nodes";
+import type { LocalNode } from "../../../devnet/nodes/nodes";
+import type { InProcessNode } from "./inProcessNode";
 import { listenForRpc, type RpcCall } from "./loopback";
 
 // Hardhat's node differs from a public one in a few ways. These helpers make up for that where a test depends on it.
 
+type AnyNode = LocalNode | InProcessNode;
 type Forward = (method: string, params?: readonly unknown[]) => Promise<unknown>;
 
 /** Mines blocks one by one. `hardhat_mine` is faster, but most of its blocks have no valid parent hash. */
@@ -13,11 +15,11 @@ export async function mineBlocks(node: Pick<LocalNode, "rpc">, count: number): P
 }
 
 /** Puts a proxy in front of a node. Stopping the result stops both. */
-async function behindProxy(
-  node: LocalNode,
+async function behindProxy<Node extends AnyNode>(
+  node: Node,
   respond: (call: RpcCall, forward: Forward) => Promise<unknown>,
-): Promise<LocalNode> {
-  const client = new NodeClient(node.url);
+): Promise<Node> {
+  const client = "client" in node ? node.client : new NodeClient(node.url);
   const forward: Forward = async (method, params = []) => {
     const response = await client.post(JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }));
     const { result, error } = JSON.parse(response) as { readonly result?: unknown; readonly error?: object };
@@ -26,9 +28,9 @@ async function behindProxy(
   const proxy = await listenForRpc((call) => respond(call, forward));
   return {
     ...node,
-    url: proxy.url,
+    ...proxy,
     port: Number(new URL(proxy.url).port),
-    rpc: (method, params) => nodeRpc(proxy.url, method, params),
+    rpc: (method: string, params: readonly unknown[] = []) => proxy.client.ask(method, params),
     async stop() {
       await proxy.stop();
       client.close();
@@ -38,7 +40,7 @@ async function behindProxy(
 }
 
 /** Makes the `finalized` block trail `latest` by two blocks. On Hardhat's node, they are the same block. */
-export function withTrailingFinality(node: LocalNode): Promise<LocalNode> {
+export function withTrailingFinality<Node extends AnyNode>(node: Node): Promise<Node> {
   return behindProxy(node, async ({ method, params = [] }, forward) => {
     if (!params.includes("finalized")) return forward(method, params);
     const finalized = toQuantity(Math.max(Number(await forward("eth_blockNumber")) - 2, 0));
@@ -53,7 +55,7 @@ export function withTrailingFinality(node: LocalNode): Promise<LocalNode> {
  * Makes a node queue transactions whose nonce is too high. Hardhat's node rejects them while it mines automatically, so
  * the proxy turns automatic mining off and mines a block itself whenever a new transaction is ready for one.
  */
-export async function withTransactionQueue(node: LocalNode): Promise<LocalNode> {
+export async function withTransactionQueue<Node extends AnyNode>(node: Node): Promise<Node> {
   await node.rpc("evm_setAutomine", [false]);
   let automine = true;
   return behindProxy(node, async ({ method, params }, forward) => {
@@ -71,7 +73,7 @@ export async function withTransactionQueue(node: LocalNode): Promise<LocalNode> 
  * Keeps the blobs of the transactions sent through the result, and serves them as anvil does. Hardhat's node accepts
  * blob transactions while it mines automatically, but it discards their blobs.
  */
-export function withBlobStorage(node: LocalNode): Promise<LocalNode> {
+export function withBlobStorage<Node extends AnyNode>(node: Node): Promise<Node> {
   const stored = new Map<unknown, readonly string[] | undefined>();
   return behindProxy(node, async ({ method, params }, forward) => {
     if (method === "anvil_getBlobsByTransactionHash") return stored.get(params[0]) ?? null;

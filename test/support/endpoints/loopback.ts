@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { createServer, type RequestListener, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { json } from "node:stream/consumers";
+import { text } from "node:stream/consumers";
+import { NodeClient } from "../../../devnet/bsc/nodeClient";
 
 /** A server on this machine. */
 export interface Listening {
@@ -29,8 +30,10 @@ export async function listen(listener: RequestListener): Promise<Listening> {
   };
 }
 
-/** Serves JSON-RPC. A rejection of `handler` is answered as an error, with its `code` and `data`. */
-export function listenForRpc(handler: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
+type RpcHandler = (call: RpcCall) => Promise<unknown>;
+
+/** Answers a JSON-RPC request or batch. */
+async function respondTo(body: string, handler: RpcHandler): Promise<string> {
   const responseTo = async (call: RpcRequest): Promise<object> => {
     const outcome = await handler(call).then(
       (result) => ({ result }),
@@ -38,11 +41,36 @@ export function listenForRpc(handler: (call: RpcCall) => Promise<unknown>): Prom
     );
     return { jsonrpc: "2.0", id: call.id, ...outcome };
   };
+  const calls = JSON.parse(body) as RpcRequest | RpcRequest[];
+  return JSON.stringify(await (Array.isArray(calls) ? Promise.all(calls.map(responseTo)) : responseTo(calls)));
+}
+
+/** A client that calls a server's handler directly, because an HTTP request costs ten times as much as most calls. */
+class DirectClient extends NodeClient {
+  constructor(
+    url: string,
+    private readonly handler: RpcHandler,
+  ) {
+    super(url);
+  }
+
+  override post(body: string): Promise<string> {
+    return respondTo(body, this.handler);
+  }
+}
+
+export interface RpcServer extends Listening {
+  /** Reaches the server without HTTP. Pass it to a proxy instead of the URL. */
+  readonly client: NodeClient;
+}
+
+/** Serves JSON-RPC. A rejection of `handler` is answered as an error, with its `code` and `data`. */
+export async function listenForRpc(handler: RpcHandler): Promise<RpcServer> {
   const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const body = (await json(request)) as RpcRequest | RpcRequest[];
-    const responses = await (Array.isArray(body) ? Promise.all(body.map(responseTo)) : responseTo(body));
+    const reply = await respondTo(await text(request), handler);
     response.setHeader("content-type", "application/json");
-    response.end(JSON.stringify(responses));
+    response.end(reply);
   };
-  return listen((request, response) => void respond(request, response).catch(() => response.destroy()));
+  const server = await listen((request, response) => void respond(request, response).catch(() => response.destroy()));
+  return { ...server, client: new DirectClient(server.url, handler) };
 }

@@ -1,0 +1,35 @@
+import { config } from "hardhat";
+import { createProvider } from "hardhat/internal/core/providers/construction";
+import type { HardhatNodeOptions, LocalNode } from "../../../devnet/nodes/nodes";
+import { accountOf } from "../localAccounts";
+import { listenForRpc, type RpcServer } from "./loopback";
+
+/** The first two development accounts. Hardhat would take half a second to derive all twenty for each chain. */
+const ACCOUNTS = [0, 1].map((index) => ({ privateKey: accountOf(index).privateKey, balance: `${10n ** 22n}` }));
+
+/** A node that has no process of its own. */
+export type InProcessNode = Omit<LocalNode, "pid"> & RpcServer;
+
+/**
+ * Starts a new Hardhat chain with an HTTP endpoint, inside the test's process. It behaves like
+ * `startHardhatNode` with two accounts, but saves the second that a new process needs to load Hardhat.
+ */
+export async function startInProcessNode(
+  options: Pick<HardhatNodeOptions, "chainId" | "hardfork" | "baseFee">,
+): Promise<InProcessNode> {
+  const { chainId, hardfork = "prague", baseFee } = options;
+  const hardhat = {
+    ...config.networks.hardhat,
+    accounts: ACCOUNTS,
+    chainId,
+    hardfork,
+    initialBaseFeePerGas: baseFee,
+    initialDate: new Date().toISOString(),
+    allowBlocksWithSameTimestamp: true,
+    throwOnTransactionFailures: false,
+  };
+  const provider = await createProvider({ ...config, networks: { ...config.networks, hardhat } }, "hardhat");
+  const rpc: InProcessNode["rpc"] = (method, params = []) => provider.send(method, [...params]);
+  const server = await listenForRpc(({ method, params }) => rpc(method, params));
+  return { ...server, port: Number(new URL(server.url).port), chainId, rpc };
+}
