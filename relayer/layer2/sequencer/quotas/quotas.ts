@@ -70,13 +70,16 @@ export interface Payment {
 
 export const priorityOf = ({ by }: Payment): Priority => (by === "seat" || by === "free" ? by : "paid");
 
+/** Limits a cache to `MAX_BUCKETS` entries. The option `max` would allocate all of them at once. */
+const BUCKET_LIMIT = { maxSize: MAX_BUCKETS, sizeCalculation: () => 1 };
+
 /** Decides which quota pays for a transaction. Allocating resources by stake follows the CPS paper. */
 export class Quotas {
-  private readonly buckets = new LRUCache<string, { readonly left: number; readonly at: number }>({ max: MAX_BUCKETS });
+  private readonly buckets = new LRUCache<string, { readonly left: number; readonly at: number }>(BUCKET_LIMIT);
   /**
    * The time of each seat's last reserved move. A seat that is evicted from the cache can use its reserved move again.
    */
-  private readonly seats = new LRUCache<string, number>({ max: MAX_BUCKETS });
+  private readonly seats = new LRUCache<string, number>(BUCKET_LIMIT);
   /** The time up to which posting has spent the daily gas budget. At most one day of unused budget can accumulate. */
   private postedUntil = -Infinity;
 
