@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { Wallet, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { mineBlocks } from "../../support/endpoints/hardhatNode";
+import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
 
 const { minPrice, maxGas } = BSC_TESTNET_RULES;
 const wallet = new Wallet(id("a sender"));
@@ -16,16 +16,16 @@ interface RpcResponse {
 
 /** Expected answers were recorded from a BSC node; only addresses, amounts and nonces are replaced. */
 describe("the local BSC endpoint", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let endpoint: BscEndpoint;
   before(async () => {
-    node = await startHardhatNode({ chainId: 97, hardfork: "osaka", baseFee: 0 });
+    node = await startInProcessNode({ chainId: 97, hardfork: "osaka", baseFee: 0 });
   });
   after(() => node.stop());
   beforeEach(async () => {
     await node.rpc("hardhat_reset");
     await node.rpc("evm_setAutomine", [false]);
-    endpoint = await BscEndpoint.before(node.url);
+    endpoint = await BscEndpoint.before(node.client);
     await node.rpc("hardhat_setBalance", [wallet.address, toQuantity(parseEther("1"))]);
   });
   afterEach(() => endpoint.stop());
@@ -140,7 +140,7 @@ describe("the local BSC endpoint", () => {
   });
 
   it("obeys, signs and serves no logs where it is told to", async () => {
-    const other = await BscEndpoint.before(node.url, { ...BSC_TESTNET_RULES, obeys: true, servesLogs: false });
+    const other = await BscEndpoint.before(node.client, { ...BSC_TESTNET_RULES, obeys: true, servesLogs: false });
     try {
       const asked = async (method: string, params: readonly unknown[]): Promise<RpcResponse> => {
         const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });

@@ -6,30 +6,44 @@ import { parseExtraData } from "../../../protocol/bsc/extraData";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
 import { verifyAccount } from "../../../runtime/chain/state/storageProof";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
+import { NodeClient } from "../../../devnet/bsc/nodeClient";
 import { commandValidators } from "../../../devnet/bsc/roster";
-import { nodeRpc, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { nodeRpc } from "../../../devnet/nodes/nodes";
 import { mineBlocks } from "../../support/endpoints/hardhatNode";
 import { RULES, expectProvenHeaders, finalityAt } from "./votedHeaders";
+import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
+import { scaled } from "../../support/operationCount";
 
 /** Stores the block's number in slot 0, and emits a log. */
 const LOGS = "0x600a600c600039600a6000f34360005560006000a000";
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
 
 describe("headers of the local BSC endpoint", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let endpoint: BscEndpoint;
+  let client: NodeClient;
   before(async () => {
-    node = await startHardhatNode({ chainId: 97, baseFee: 0 });
+    node = await startInProcessNode({ chainId: 97, baseFee: 0 });
   });
   after(() => node.stop());
   beforeEach(async () => {
     await node.rpc("hardhat_reset");
-    endpoint = await BscEndpoint.before(node.url, RULES);
+    await start(RULES);
   });
-  afterEach(() => endpoint.stop());
+  afterEach(stop);
+
+  async function start(rules: typeof RULES): Promise<void> {
+    endpoint = await BscEndpoint.before(node.client, rules);
+    client = new NodeClient(endpoint.url);
+  }
+
+  async function stop(): Promise<void> {
+    client.close();
+    await endpoint.stop();
+  }
 
   const ask = <Result = RpcHeader>(method: string, ...params: unknown[]): Promise<Result> =>
-    nodeRpc<Result>(endpoint.url, method, params);
+    client.ask<Result>(method, params);
   const header = (at: number | string): Promise<RpcHeader> =>
     ask("eth_getBlockByNumber", typeof at === "string" ? at : toQuantity(at), false);
   const mine = (count: number): Promise<void> => mineBlocks(node, count);
@@ -48,17 +62,22 @@ describe("headers of the local BSC endpoint", () => {
     }
   }
 
-  it("carry votes that make each block final two blocks later, over a thousand blocks mined at once", async () => {
-    await mine(1_003);
+  it("carry votes that make each block final two blocks later, over many epochs mined at once", async () => {
+    const latest = scaled(143, 1_003);
+    await mine(latest);
     await expectProven(0, 70);
-    await expectProven(975, 1_003);
-    expect(await Promise.all(["latest", "safe", "finalized"].map(numberOf))).to.deep.equal([1_003, 1_002, 1_002]);
-    expect(await ask("parlia_getFinalizedNumber")).to.equal(1_001);
+    await expectProven(latest - 28, latest);
+    expect(await Promise.all(["latest", "safe", "finalized"].map(numberOf))).to.deep.equal([
+      latest,
+      latest - 1,
+      latest - 1,
+    ]);
+    expect(await ask("parlia_getFinalizedNumber")).to.equal(latest - 2);
   });
 
   it("carry the votes for some blocks up to three headers late, with the source that BSC demands", async () => {
-    await endpoint.stop();
-    endpoint = await BscEndpoint.before(node.url, BSC_TESTNET_RULES);
+    await stop();
+    await start(BSC_TESTNET_RULES);
     const after = async (blocks: number): Promise<string> => {
       await mine(blocks);
       const { votes } = parseExtraData(await header("latest"));
@@ -123,7 +142,7 @@ describe("headers of the local BSC endpoint", () => {
     expect((await header(29)).hash).to.not.equal(before.hash);
     expect(await ask("eth_getBlockByHash", before.hash, false)).to.equal(null);
     await expectProven(0, 64);
-    const second = await BscEndpoint.before(node.url, RULES);
+    const second = await BscEndpoint.before(node.client, RULES);
     try {
       const latest = await nodeRpc<RpcHeader>(second.url, "eth_getBlockByNumber", ["latest", false]);
       expect(latest).to.deep.equal(await header(64));

@@ -6,10 +6,10 @@ import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPoo
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
 import type { BlockBody, ChainLog, VerifiedBlock } from "../../../runtime/ports";
 import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { failure } from "../../support/expectError";
 import { mineBlocks, withTrailingFinality } from "../../support/endpoints/hardhatNode";
 import { until } from "../../support/until";
+import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
 
 const CHAIN_ID = 31_502;
 const REMOTE = 56n;
@@ -25,21 +25,21 @@ const TRANSFER_ESTIMATE = 21_001n;
 const TIMEOUT_MS = 60_000;
 
 describe("EndpointQuorum", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let proxies: FaultyEndpoint[];
   let events: EndpointEvent[];
   let signal: AbortSignal;
   let account: string;
 
   before(async () => {
-    node = await withTrailingFinality(await startHardhatNode({ chainId: CHAIN_ID }));
+    node = await withTrailingFinality(await startInProcessNode({ chainId: CHAIN_ID }));
   });
 
   after(() => node.stop());
 
   beforeEach(async () => {
     await node.rpc("hardhat_reset");
-    proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(node.url)));
+    proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(node.client)));
     [account] = (await node.rpc<string[]>("eth_accounts")) as [string];
     await node.rpc("hardhat_setCode", [EMITTER, EMITTER_CODE]);
     await mineBlocks(node, 5);

@@ -5,10 +5,11 @@ import { EMPTY_BLOB, withSidecar } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import { RelayerError } from "../../../runtime/errors";
 import type { SidecarBlob, TransactionCall } from "../../../runtime/ports";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
-import { QUICK, emptyStore, sidecarOf } from "./txManagerRig";
+import { QUICK, emptyStore } from "./txManagerRig";
+import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
+import { powersSidecar } from "../../support/layer2/kzgVectors";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -17,7 +18,7 @@ const GIVE_UP_MS = 60_000;
 
 // Hardhat's node does not accept blob transactions. The tests that send one are in test/e2e/anvil.
 describe("a transaction with blobs", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let endpoint: FaultyEndpoint;
   let written: SidecarBlob;
   let wallet: Wallet;
@@ -26,9 +27,9 @@ describe("a transaction with blobs", () => {
   let accounts = 0;
 
   before(async () => {
-    node = await startHardhatNode({ chainId: CHAIN_ID });
-    endpoint = await FaultyEndpoint.before(node.url);
-    written = sidecarOf("a batch of layer 2");
+    node = await startInProcessNode({ chainId: CHAIN_ID });
+    endpoint = await FaultyEndpoint.before(node.client);
+    written = powersSidecar();
   });
 
   after(async () => {

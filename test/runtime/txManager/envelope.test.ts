@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { signAttempt } from "../../../runtime/txManager/envelope";
 import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
+import { operationCount } from "../../support/operationCount";
 
 const wallet = new Wallet(id("sender"));
 const { signal } = new AbortController();
@@ -34,6 +35,7 @@ describe("a sender's signed transaction", () => {
           const row = { ...call, key: "call", sender: wallet.address, blobs: [EMPTY_BLOB] };
           expect(await signAttempt(wallet, row, "call", { ...prices, legacy: type === 0 }, signal)).to.equal(expected);
         }),
+        { numRuns: operationCount(100) },
       ));
   }
 });

@@ -7,13 +7,13 @@ import { SimpleTxManager, type TxManagerOptions } from "../../../runtime/txManag
 import type { TxManagerEvent } from "../../../runtime/txManager/txManagerEvents";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { Store } from "../../../relayer/store/store";
 import { pruneAfterWindow } from "../../support/store/pruning";
 import { until } from "../../support/until";
+import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -23,7 +23,7 @@ const GWEI = 10n ** 9n;
 const GIVE_UP_MS = 240_000;
 
 describe("SimpleTxManager", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let endpoint: FaultyEndpoint;
   /** Two more endpoints of the same node. */
   let others: readonly FaultyEndpoint[];
@@ -34,9 +34,9 @@ describe("SimpleTxManager", () => {
   let accounts = 0;
 
   before(async () => {
-    node = await withTransactionQueue(await startHardhatNode({ chainId: CHAIN_ID }));
-    endpoint = await FaultyEndpoint.before(node.url);
-    others = [await FaultyEndpoint.before(node.url), await FaultyEndpoint.before(node.url)];
+    node = await withTransactionQueue(await startInProcessNode({ chainId: CHAIN_ID }));
+    endpoint = await FaultyEndpoint.before(node.client);
+    others = [await FaultyEndpoint.before(node.client), await FaultyEndpoint.before(node.client)];
     await node.rpc("hardhat_setCode", [REVERTING, "0x5f5ffd"]);
   });
 
@@ -589,7 +589,7 @@ describe("SimpleTxManager", () => {
   });
 
   it("sends to a node that queues nothing", async () => {
-    const hardhat = await startHardhatNode({ chainId: CHAIN_ID });
+    const hardhat = await startInProcessNode({ chainId: CHAIN_ID });
     try {
       await hardhat.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
       const one = txManager({ endpoints: [hardhat.url] });

@@ -3,8 +3,6 @@ import type { LocalNode } from "../../../devnet/nodes/nodes";
 import type { Clock } from "../../../runtime/ports";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { systemClock } from "../../../runtime/systemClock";
-import type { SidecarBlob } from "../../../runtime/ports";
-import { createKzg } from "../../../relayer/layer2/kzg/kzg";
 import { Store } from "../../../relayer/store/store";
 
 interface NodeTransaction {
@@ -47,20 +45,11 @@ export const emptyStore = async (): Promise<TransactionStore> =>
   (await Store.open({ sqlite: ":memory:" })).transactions;
 
 /** The transactions of a wallet that the chain executed. */
-export async function executedOn(node: LocalNode, wallet: Wallet): Promise<readonly NodeTransaction[]> {
+export async function executedOn(node: Pick<LocalNode, "rpc">, wallet: Wallet): Promise<readonly NodeTransaction[]> {
   const head = Number(await node.rpc<string>("eth_blockNumber"));
   const numbers = Array.from({ length: head + 1 }, (_, number) => `0x${number.toString(16)}`);
   const blocks = await Promise.all(
     numbers.map((number) => node.rpc<{ transactions: NodeTransaction[] }>("eth_getBlockByNumber", [number, true])),
   );
   return blocks.flatMap((block) => block.transactions).filter(({ from }) => from === wallet.address.toLowerCase());
-}
-
-/** A short text in a blob; its proof takes a second. */
-export function sidecarOf(text: string): SidecarBlob {
-  const blob = new Uint8Array(131_072);
-  blob.set(Buffer.from(text), 1);
-  const kzg = createKzg();
-  const commitment = kzg.blobToKzgCommitment(blob);
-  return { blob, commitment, proof: kzg.computeBlobKzgProof(blob, commitment) };
 }

@@ -3,15 +3,16 @@ import { ResponseTooLargeError } from "../../../../runtime/http/httpRequest";
 import { RelayerError } from "../../../../runtime/errors";
 import { RpcClient, RpcError, redactUrl } from "../../../../runtime/chain/endpoints/rpc";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
-import { freePort, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { freePort } from "../../../../devnet/nodes/nodes";
+import { startInProcessNode, type InProcessNode } from "../../../support/endpoints/inProcessNode";
 
 describe("RpcClient", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let proxy: FaultyEndpoint;
   const { signal } = new AbortController();
 
   before(async () => {
-    node = await startHardhatNode({ chainId: 31_504 });
+    node = await startInProcessNode({ chainId: 31_504 });
     proxy = await FaultyEndpoint.before(node.url);
   });
 

@@ -3,7 +3,10 @@ import type { LocalNode, NodeOptions } from "../../../../devnet/nodes/nodes";
 import { verifyHeader } from "../../../../runtime/chain/finality/verifyHeader";
 
 /** Declares tests that compare `verifyHeader` with the block hashes of a node implementation. */
-export function shouldRehashBlocks(program: string, start: (options: NodeOptions) => Promise<LocalNode>): void {
+export function shouldRehashBlocks(
+  program: string,
+  start: (options: NodeOptions) => Promise<Pick<LocalNode, "rpc" | "stop">>,
+): void {
   for (const hardfork of ["london", "cancun", "prague", "osaka"]) {
     it(`rehashes blocks of ${program} under ${hardfork}`, async () => {
       const node = await start({ chainId: 31_503, hardfork });

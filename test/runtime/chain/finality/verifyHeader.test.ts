@@ -4,8 +4,8 @@ import { headerHash } from "../../../../protocol/proofs/blockHeader";
 import { verifyHeader } from "../../../../runtime/chain/finality/verifyHeader";
 import mainnet from "../../../vectors/ethereum-block-23535880.json";
 import geth from "../../../vectors/geth-amsterdam.json";
-import { startHardhatNode } from "../../../../devnet/nodes/nodes";
 import { shouldRehashBlocks } from "./nodeHeaders";
+import { startInProcessNode } from "../../../support/endpoints/inProcessNode";
 
 type Header = Record<string, unknown>;
 
@@ -63,5 +63,5 @@ describe("verifyHeader", () => {
     expect(verifyHeader({ ...mainnet, size: "0x1", totalDifficulty: null }).hash).to.equal(mainnet.hash);
   });
 
-  shouldRehashBlocks("hardhat node", startHardhatNode);
+  shouldRehashBlocks("hardhat node", startInProcessNode);
 });

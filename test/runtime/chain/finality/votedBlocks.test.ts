@@ -6,12 +6,14 @@ import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/
 import type { FollowedEpoch } from "../../../../runtime/chain/finality/validatorSets";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../../devnet/bsc/roster";
-import { nodeRpc, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { nodeRpc } from "../../../../devnet/nodes/nodes";
 import { headerHash, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
 import { FaultyEndpoint, type Fault, type Script } from "../../../support/endpoints/faultyEndpoint";
 import { codeOf } from "../../../support/expectError";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 import { until } from "../../../support/until";
+import { startInProcessNode, type InProcessNode } from "../../../support/endpoints/inProcessNode";
+import { scaled } from "../../../support/operationCount";
 
 const CHAIN_ID = 31_503;
 const EPOCH_LENGTH = 20;
@@ -30,7 +32,7 @@ const CURIOUS_CODE = "0x465f5242602052436040523360605232608052" + "3a60a0524760c
 const word = (value: bigint | number): string => AbiCoder.defaultAbiCoder().encode(["uint256"], [value]);
 
 describe("Final blocks by the votes of BSC's validators", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let endpoint: BscEndpoint;
   let proxies: FaultyEndpoint[];
   let remembered: FollowedEpoch | undefined;
@@ -38,7 +40,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
   let clockAhead: number;
 
   before(async () => {
-    node = await startHardhatNode({ chainId: CHAIN_ID });
+    node = await startInProcessNode({ chainId: CHAIN_ID });
   });
 
   after(() => node.stop());
@@ -51,7 +53,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await node.rpc("hardhat_setBalance", [CURIOUS, toQuantity(77)]);
     await node.rpc("hardhat_setStorageAt", [CONTRACT, word(7), word(1_000)]);
     const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 2, obeys: true };
-    endpoint = await BscEndpoint.before(node.url, rules);
+    endpoint = await BscEndpoint.before(node.client, rules);
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
     remembered = undefined;
     clockAhead = 0;
@@ -148,7 +150,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const [, ...others] = asked();
     await mine(1);
     now = await timeOf(9);
-    expect((await sparing.finalized(signal)).number).to.equal(9n);
+    expect((await reaches(9n, sparing)).number).to.equal(9n);
     expect(asked().slice(1)).to.deep.equal(others);
 
     await node.rpc("evm_increaseTime", [6]);
@@ -214,15 +216,18 @@ describe("Final blocks by the votes of BSC's validators", () => {
   });
 
   it("follows the validators over many epochs, and goes on after a restart from the one that it remembers", async () => {
-    await mine(50 * EPOCH_LENGTH + 5);
+    const lastEpoch = scaled(16, 50) * EPOCH_LENGTH;
+    const final = BigInt(lastEpoch + 3);
+    const followed = BigInt(lastEpoch - EPOCH_LENGTH);
+    await mine(lastEpoch + 5);
     const trusted = await hashOf(0);
     await (await reader(trusted)).finalized(signal);
-    expect(remembered).to.deep.include({ trustedBlock: trusted, number: 980n, hash: await hashOf(980) });
+    expect(remembered).to.deep.include({ trustedBlock: trusted, number: followed, hash: await hashOf(followed) });
 
     const asked = (): number => proxies.reduce((sum, proxy) => sum + proxy.count("eth_getBlockByNumber"), 0);
     const before = asked();
-    expect((await reaches(1_003n, await reader(trusted))).number).to.equal(1_003n);
-    // The head and two headers per epoch of each endpoint: not the headers of 50 epochs again.
+    expect((await reaches(final, await reader(trusted))).number).to.equal(final);
+    // The head and two headers per epoch of each endpoint: not the headers of all epochs again.
     expect(asked() - before).to.be.at.most(30);
   });
 
@@ -489,7 +494,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       const fork = { name: "Test", time, epochLength: 2 * EPOCH_LENGTH, voteInterval: 2, hasAmsterdamFields: true };
       await endpoint.stop();
       const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 4, fork };
-      endpoint = await BscEndpoint.before(node.url, rules);
+      endpoint = await BscEndpoint.before(node.client, rules);
       const memory = { load: async () => undefined, save: async () => undefined };
       const votes = { trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, memory, clock: { now: Date.now } };
       const [updated, outdated] = (await Promise.all(

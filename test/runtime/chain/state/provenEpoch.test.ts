@@ -5,14 +5,14 @@ import { sortSigners } from "../../../../protocol/crosschain/quorum";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
 import { RelayerError } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
-import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { startInProcessNode, type InProcessNode } from "../../../support/endpoints/inProcessNode";
 
 const GATEWAY = `0x${"aa".repeat(20)}`;
 const SET = `0x${"5e".repeat(20)}`;
 const SIGNERS = sortSigners(["a", "b", "c", "d"].map((name) => new Wallet(id(name)).address));
 
 describe("EndpointQuorum.currentEpoch", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let reader: EndpointQuorum;
   const { signal } = new AbortController();
 
@@ -22,7 +22,7 @@ describe("EndpointQuorum.currentEpoch", () => {
   };
 
   before(async () => {
-    node = await startHardhatNode({ chainId: 31337 });
+    node = await startInProcessNode({ chainId: 31337 });
     reader = new EndpointQuorum({ chainId: 31337n, endpoints: [node.url], quorum: 1, finality: "latest" });
     await node.rpc("hardhat_setCode", [GATEWAY, "0x00"]);
     await node.rpc("hardhat_setNonce", [GATEWAY, "0x1"]);

@@ -8,8 +8,9 @@ import type { SidecarBlob, TransactionCall } from "../../../../../runtime/ports"
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../../support/endpoints/faultyEndpoint";
 import type { TransactionStore } from "../../../../../runtime/txManager/transactionStore";
-import { QUICK, emptyStore, executedOn, sidecarOf } from "../../../../runtime/txManager/txManagerRig";
+import { QUICK, emptyStore, executedOn } from "../../../../runtime/txManager/txManagerRig";
 import { LONG_WAIT, until } from "../../../../support/until";
+import { powersSidecar } from "../../../../support/layer2/kzgVectors";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -31,7 +32,7 @@ describe("a transaction with blobs", function () {
   before(async () => {
     node = await startAnvil({ chainId: CHAIN_ID });
     endpoint = await FaultyEndpoint.before(node.url);
-    written = sidecarOf("a batch of layer 2");
+    written = powersSidecar();
   });
 
   after(async () => {
