@@ -16,9 +16,11 @@ import {
   sendIdOf,
   type GatewayFixture,
 } from "../../support/contracts/crosschain";
+import { scaled } from "../../support/operationCount";
 
 const PAYOUT = "0x000000000000000000000000000000000000dEaD";
-const IN_FLIGHT = 2_048;
+/** A full run fills the lane, which holds 2,048 messages. */
+const IN_FLIGHT = scaled(192, 2_048);
 const TX_BYTES = 131_072;
 /** The longest payload that a gateway accepts, and the most gas beside it. */
 const MAX_BYTES = 61_382;
@@ -55,7 +57,7 @@ describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
     return batch!;
   }
 
-  it("empty a lane that is full in both directions, from its longest and dearest message on [MSG-13]", async () => {
+  it("empty a lane that has a backlog in both directions, from its longest and dearest message on [MSG-13]", async () => {
     const fixture = await load(largest);
     const { gateway, remote } = fixture;
     await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxBytes: MAX_BYTES, maxGas: MAX_GAS });

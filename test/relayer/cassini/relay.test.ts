@@ -11,6 +11,7 @@ import { signDigest } from "../../support/contracts/crosschain";
 import { until } from "../../support/until";
 import { FAILING, FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
 import { Operator, StorePeer, attestationSigner, epochOf, walletOf } from "../../support/scenes/operators";
+import { scaled } from "../../support/operationCount";
 
 const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
@@ -39,7 +40,7 @@ describe("runCassini over two model chains", () => {
       reader: chain,
       txManager: chain.txManager(walletOf(`${name} sends`).address),
       startBlock: 0n,
-      pollMs: 20,
+      pollMs: 80,
       payout: walletOf(`${name} is paid`).address,
     });
     return new Map([
@@ -190,13 +191,14 @@ describe("runCassini over two model chains", () => {
   it("keeps away from sending what another operator has sent", async () => {
     // Long enough that no other turn begins before the first one's transaction.
     await Promise.all(operators.map((operator) => start(operator, { staggerMs: 10_000 })));
-    for (let round = 0; round < 5; round++) {
+    const rounds = scaled(2, 5);
+    for (let round = 0; round < rounds; round++) {
       here.send();
       here.settle();
       await untilRelayed();
     }
     // One delivery there and one acknowledgement back for each message.
-    expect([there.transactions, here.transactions]).to.deep.equal([5, 5]);
+    expect([there.transactions, here.transactions]).to.deep.equal([rounds, rounds]);
   });
 
   it("delivers 300 messages with one header in batches", async () => {

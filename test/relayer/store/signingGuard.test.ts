@@ -43,7 +43,7 @@ async function allows<Statement>(
   pair: readonly [Statement, Statement],
   sign: (store: Store, statement: Statement) => Promise<unknown>,
 ): Promise<boolean> {
-  const store = await Store.open({ sqlite: join(temporaryFolder("signing-guard-"), "relayer.sqlite") });
+  const store = await Store.open({ sqlite: ":memory:" });
   try {
     await sign(store, pair[0]);
     await sign(store, pair[1]);

@@ -6,20 +6,21 @@ import { parseConfig } from "../../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../../relayer/config/config";
 import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
-import { freePort, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { freePort } from "../../../../devnet/nodes/nodes";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { startInProcessNode, type InProcessNode } from "../../../support/endpoints/inProcessNode";
 
 const KEY = id("an operator");
 
 describe("relayer doctor", () => {
-  let left: LocalNode;
-  let right: LocalNode;
+  let left: InProcessNode;
+  let right: InProcessNode;
   let directory: string;
   const gateway = `0x${"aa".repeat(20)}`;
 
   before(async () => {
-    [left, right] = await Promise.all([startHardhatNode({ chainId: 31337 }), startHardhatNode({ chainId: 31338 })]);
+    [left, right] = await Promise.all([startInProcessNode({ chainId: 31337 }), startInProcessNode({ chainId: 31338 })]);
     directory = temporaryFolder("relayer-doctor-");
     await left.rpc("hardhat_setCode", [gateway, "0x00"]);
     await left.rpc("hardhat_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);

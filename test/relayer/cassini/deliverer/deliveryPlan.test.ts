@@ -16,6 +16,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import type { AttestedHeader } from "../../../../relayer/store/repositories/attestationRepository";
 import { RECIPIENT } from "../support/fakeChain";
 import { epochOf } from "../../../support/scenes/operators";
+import { operationCount } from "../../../support/operationCount";
 
 const { signers: SET } = epochOf(1n, ["a", "b", "c", "d"]);
 const SETS = new Map([[1n, SET]]);
@@ -192,7 +193,7 @@ describe("batchesOf", () => {
         const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(all, fullest, RECIPIENT)]);
         expect(dataLength(data)).to.be.at.most(DEFAULT_LIMITS.maxBytes);
       }),
-      { numRuns: 100, seed: 2_048 },
+      { numRuns: operationCount(100), seed: 2_048 },
     );
   });
 });

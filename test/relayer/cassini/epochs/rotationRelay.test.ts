@@ -3,6 +3,7 @@ import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import { ContractRevert } from "../../../../runtime/errors";
 import { AuthorityEpochs } from "../../../../relayer/cassini/epochs/authorityEpochs";
 import { RotationRelay } from "../../../../relayer/cassini/epochs/rotationRelay";
+import type { CassiniEvent } from "../../../../relayer/cassini/cassiniEvents";
 import { SignerSets } from "../../../../relayer/cassini/signerSets";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { Store } from "../../../../relayer/store/store";
@@ -21,25 +22,47 @@ const { signal } = new AbortController();
 
 describe("RotationRelay", () => {
   let store: Store;
+  let clock: HandClock;
+  let chain: FakeChain;
+  let relay: RotationRelay;
+  let events: CassiniEvent[];
+
   beforeEach(async () => {
     store = await Store.open({ sqlite: ":memory:" });
-  });
-  afterEach(() => store.close());
-
-  it("rotates the gateway within ten minutes, for however long endpoints said that it takes no rotation", async () => {
-    const clock = new HandClock();
+    clock = new HandClock();
+    events = [];
     const home = new FakeHome(epochOf(2n, NAMES));
-    const chain = new FakeChain(LANE, epochOf(1n, NAMES));
+    chain = new FakeChain(LANE, epochOf(1n, NAMES));
     const gateway = { chainId: chain.chainId, gateway: chain.gateway };
     for (const name of NAMES) await store.attestations.signRotation(gateway, home.epoch, attestationSigner(name));
     const authority = { chainId: home.chainId, gateway: LANE.targetGateway };
     const sets = new SignerSets(new Map([[chain.chainId, chain]]), clock);
-    const relay = new RotationRelay(gateway, {
-      ...{ store, sets, clock, reader: chain, emit: () => undefined, staggerMs: 0 },
+    relay = new RotationRelay(gateway, {
+      store,
+      sets,
+      clock,
+      reader: chain,
+      emit: (event) => void events.push(event),
+      staggerMs: 0,
       epochs: new AuthorityEpochs(authority, home, sets),
       txManager: chain.txManager(walletOf("alice sends").address),
       operator: walletOf("alice").address,
     });
+  });
+  afterEach(() => store.close());
+
+  it("reports once that it is stuck if the gateway's signer set has expired", async () => {
+    chain.estimateGas = async () => {
+      throw new ContractRevert(GATEWAY.dynamic.encodeErrorResult("EpochNotAccepted", [1n, 5n, 9n]), "expired");
+    };
+    await relay.step([], signal);
+    await relay.step([], signal);
+    expect(events).to.have.length(1);
+    expect(events[0]).to.include({ kind: "rotation_stuck", reason: "SET_EXPIRED", epoch: 1n });
+    expect(chain.transactions).to.equal(0);
+  });
+
+  it("rotates the gateway within ten minutes, for however long endpoints said that it takes no rotation", async () => {
     const estimateGas = chain.estimateGas.bind(chain);
     chain.estimateGas = async () => {
       throw new ContractRevert(GATEWAY.dynamic.encodeErrorResult("RotationTooEarly", [0n, 2n ** 60n]), "too early");

@@ -1,4 +1,4 @@
-import { id, toBeHex } from "ethers";
+import { Fragment, ZeroAddress, id, toBeHex } from "ethers";
 import { decodeDelivery, type Delivery } from "../../../../protocol/crosschain/delivery";
 import {
   extend,
@@ -8,13 +8,7 @@ import {
   resultSeed,
   type LaneEnds,
 } from "../../../../protocol/crosschain/hashChain";
-import {
-  headerDigest,
-  recoverSigner,
-  rotationDigest,
-  type Header,
-  type Rotation,
-} from "../../../../protocol/crosschain/header";
+import { headerDigest, rotationDigest, type Header, type Rotation } from "../../../../protocol/crosschain/header";
 import type { LaneState, ProvenLane } from "../../../../protocol/crosschain/laneStorage";
 import {
   decodeMessage,
@@ -38,6 +32,7 @@ import type {
   TxManager,
   VerifiedBlock,
 } from "../../../../runtime/ports";
+import { nodeSignatures } from "../../../../sdk/keys/nativeSignatures";
 
 export const THERE: LaneEnds = {
   sourceChainId: 31337n,
@@ -50,6 +45,12 @@ export const THERE: LaneEnds = {
 export const FAILING = "0xdead";
 const SENDER = "0x00000000000000000000000000000000000A11cE";
 export const RECIPIENT = "0x000000000000000000000000000000000000bEEF";
+
+/** The gateway's functions by selector. ethers would hash every signature again for each lookup. */
+const FUNCTIONS = new Map(
+  GATEWAY.dynamic.fragments.filter(Fragment.isFunction).map((fragment) => [fragment.selector, fragment]),
+);
+const SIGNATURES = nodeSignatures();
 
 interface Inbox {
   readonly inSeq: bigint;
@@ -96,6 +97,8 @@ export class FakeChain implements ChainReader, EpochReader {
   transactions = 0;
   private readonly epochs = new Map<bigint, Rotation>();
   private readonly validUntil = new Map<bigint, bigint>();
+  /** Relayers poll the same views all the time, so each result is encoded only once. */
+  private readonly encodedResults = new Map<string, string>();
   private pending: ChainLog[] = [];
   private readonly logsOf: (readonly ChainLog[])[] = [[]];
   private readonly states: Lane[] = [];
@@ -233,16 +236,19 @@ export class FakeChain implements ChainReader, EpochReader {
   }
 
   async call(_to: string, data: string, _signal?: AbortSignal, gasLimit?: bigint): Promise<string> {
-    const call = GATEWAY.parseTransaction({ data });
-    if (call === null) throw new Error("unknown call");
-    if (call.name === "deliver") {
+    const fragment = FUNCTIONS.get(data.slice(0, 10));
+    if (fragment === undefined) throw new Error("unknown call");
+    if (fragment.name === "deliver") {
       if (gasLimit !== undefined && gasLimit < this.requiredGas) throw new ContractRevert("0x", "out of gas");
       await this.estimateGas({ data });
       return "0x";
     }
-    return GATEWAY.dynamic.encodeFunctionResult(call.name, [
-      this.respond(call.name, call.args.length > 0 ? (call.args[0] as bigint) : 0n),
-    ]);
+    // Every view has at most one argument, which is an integer.
+    const result = this.respond(fragment.name, BigInt(`0x0${data.slice(10)}`));
+    const key = `${fragment.name}:${String(result)}`;
+    const encoded = this.encodedResults.get(key) ?? GATEWAY.dynamic.encodeFunctionResult(fragment, [result]);
+    this.encodedResults.set(key, encoded);
+    return encoded;
   }
 
   async estimateGas(transaction: { readonly data: string }): Promise<bigint> {
@@ -392,8 +398,8 @@ export class FakeChain implements ChainReader, EpochReader {
     let count = 0;
     for (const [index, signer] of set.entries()) {
       if (((bitmap >> BigInt(index)) & 1n) === 0n) continue;
-      const recovered = recoverSigner(digest, `0x${signatures.slice(position, position + 128)}`);
-      if (recovered !== signer) revert("InvalidSignature", [index, recovered, signer]);
+      const recovered = SIGNATURES.recover(digest, `0x${signatures.slice(position, position + 128)}`) ?? ZeroAddress;
+      if (recovered !== signer.toLowerCase()) revert("InvalidSignature", [index, recovered, signer]);
       position += 128;
       count += 1;
     }

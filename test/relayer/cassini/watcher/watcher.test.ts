@@ -9,6 +9,7 @@ import { FakeChain } from "../support/fakeChain";
 import { LongLane } from "../../../support/endpoints/longLane";
 import { codeOf } from "../../../support/expectError";
 import { epochOf } from "../../../support/scenes/operators";
+import { scaled } from "../../../support/operationCount";
 
 const { signal } = new AbortController();
 const RANGE = 100n;
@@ -176,7 +177,8 @@ describe("Watcher of a lane that is far behind", () => {
   }
 
   it("is there after a question for each range of blocks, and one for each refusal", async () => {
-    const shape = { blocks: 2_000_000n, every: 10_000n, messages: 1, payloadBytes: 32 };
+    const blocks = scaled(600_000n, 2_000_000n);
+    const shape = { blocks, every: 10_000n, messages: 1, payloadBytes: 32 };
     const rejection = { milliseconds: 300, everyMs: 10_000 };
     const { questions, rejected, messages } = await catchUp(store, {
       shape,
@@ -184,9 +186,9 @@ describe("Watcher of a lane that is far behind", () => {
       queryTimeoutMs: 100,
       rejection,
     });
-    expect(messages).to.equal(200n);
-    expect(questions - rejected).to.equal(400);
-    expect(rejected).to.be.lessThan(20);
+    expect(messages).to.equal(blocks / 10_000n);
+    expect(questions - rejected).to.equal(Number(blocks) / 5_000);
+    expect(rejected).to.be.lessThan(scaled(6, 20));
   });
 });
 

@@ -17,8 +17,9 @@ import { Random } from "../../../support/random";
 import { ScriptedBatches } from "../../../support/layer2/scriptedBatches";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { BATCHES, CACHE_BYTES, ROLLUP, SEED } from "./replicaVictim";
+import { scaled } from "../../../support/operationCount";
 
-const KILLS = 4;
+const KILLS = scaled(1, 4);
 const COUNT = Number(BATCHES);
 /** Leaves between two whose proofs are compared. */
 const STRIDE = 13;

@@ -8,12 +8,13 @@ import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedReco
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
 import { crypto as slow, player } from "../../../support/layer2/ledger";
+import { signCompact } from "../../../support/signCompact";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
 function itemOf(number: number, key: SigningKey = player(number % 6).key): SignatureItem {
   const digest = getBytes(id(`message ${number}`));
-  return { digest, signature: getBytes(key.sign(digest).compactSerialized) };
+  return { digest, signature: getBytes(signCompact(key, digest)) };
 }
 
 /** Signatures from which no signer, or another signer, can be recovered. */

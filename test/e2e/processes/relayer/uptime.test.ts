@@ -14,10 +14,10 @@ import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { startHardhatNode } from "../../../../devnet/nodes/nodes";
 import { until } from "../../../support/until";
-import { FakeChain } from "../support/fakeChain";
+import { FakeChain } from "../../../relayer/cassini/support/fakeChain";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, epochOf, walletOf } from "../../../support/scenes/operators";
-import { accessTo } from "../support/realChains";
+import { accessTo } from "../../../relayer/cassini/support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Indexes of the operators' accounts in the registry, and of their relayers' accounts. */

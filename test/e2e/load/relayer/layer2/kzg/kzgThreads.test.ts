@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { BLOB_BYTES, encodeBlobs, openBlobSegment } from "../../../../protocol/layer2/batches/blobs";
-import { createKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
-import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
+import { BLOB_BYTES, encodeBlobs, openBlobSegment } from "../../../../../../protocol/layer2/batches/blobs";
+import { createKzg, type BlobKzg } from "../../../../../../relayer/layer2/kzg/kzg";
+import { KzgThreads } from "../../../../../../relayer/layer2/kzg/kzgThreads";
 
 const outcomeOf = (asked: Promise<unknown>): Promise<unknown> => asked.catch((error: Error) => error.name);
 

@@ -1,24 +1,24 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { deploy, type Deployment } from "../../deploy/deployment";
-import type { CassiniChain } from "../../relayer/cassini/cassiniRun";
-import { opposite } from "../../relayer/cassini/lane";
-import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
-import type { Clock, TxManager } from "../../runtime/ports";
-import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { deploy, type Deployment } from "../../../../deploy/deployment";
+import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
+import { opposite } from "../../../../relayer/cassini/lane";
+import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
+import type { Clock, TxManager } from "../../../../runtime/ports";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
   homeParameters,
   optionsFor,
   startValidators,
-} from "../support/scenes/deployment";
-import { startLayer2 } from "../support/scenes/layer2";
-import { Operator, epochOf } from "../support/scenes/operators";
-import { runIndexer } from "../support/scenes/runningIndexer";
-import { until } from "../support/until";
-import { FakeChain } from "./cassini/support/fakeChain";
+} from "../../../support/scenes/deployment";
+import { startLayer2 } from "../../../support/scenes/layer2";
+import { Operator, epochOf } from "../../../support/scenes/operators";
+import { runIndexer } from "../../../support/scenes/runningIndexer";
+import { until } from "../../../support/until";
+import { FakeChain } from "../../../relayer/cassini/support/fakeChain";
 
 type Name = keyof Deployment["deploymentFile"]["contracts"];
 

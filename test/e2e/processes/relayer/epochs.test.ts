@@ -22,7 +22,7 @@ import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, walletOf } from "../../../support/scenes/operators";
 import { startRemoteSigner } from "../../../support/scenes/signerStub";
 import { until } from "../../../support/until";
-import { accessTo } from "../support/realChains";
+import { accessTo } from "../../../relayer/cassini/support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Indexes of the operators' accounts in the registry, and of their relayers' accounts. */
