@@ -23,7 +23,7 @@ export async function startInProcessNode(
     accounts: ACCOUNTS,
     chainId,
     hardfork,
-    initialBaseFeePerGas: baseFee,
+    ...(baseFee !== undefined && { initialBaseFeePerGas: baseFee }),
     initialDate: new Date().toISOString(),
     allowBlocksWithSameTimestamp: true,
     throwOnTransactionFailures: false,
