@@ -1,5 +1,6 @@
 import { ethers } from "hardhat";
 import {
+  IGame__factory,
   LiarsDice__factory,
   RockPaperScissors__factory,
   TicTacToe__factory,
@@ -18,5 +19,6 @@ const FACTORIES = {
  */
 export async function deployPureRules(name: keyof typeof FACTORIES): Promise<IGame> {
   const [deployer] = await ethers.getSigners();
-  return new FACTORIES[name](deployer).deploy();
+  const rules = await new FACTORIES[name](deployer).deploy();
+  return IGame__factory.connect(await rules.getAddress(), deployer);
 }
