@@ -72,11 +72,20 @@ export function buildArtifacts(root = resolve(__dirname, "../artifacts")): Artif
 
 /** Caches parsed interfaces by the JSON text of their ABI. */
 const INTERFACES = new Map<string, Interface>();
+/** Caches them by the ABI object too, because serializing a large ABI on every lookup is slow. */
+const INTERFACES_BY_OBJECT = new WeakMap<object, Interface>();
 
 /**
  * Parses an ABI and caches the result. Parsing takes milliseconds, and a deployment needs each interface many times.
  */
 export function interfaceOf(abi: InterfaceAbi): Interface {
+  if (typeof abi === "string") return parseAbi(abi);
+  const known = INTERFACES_BY_OBJECT.get(abi) ?? parseAbi(abi);
+  INTERFACES_BY_OBJECT.set(abi, known);
+  return known;
+}
+
+function parseAbi(abi: InterfaceAbi): Interface {
   const text = JSON.stringify(abi);
   const known = INTERFACES.get(text) ?? new Interface(abi);
   INTERFACES.set(text, known);

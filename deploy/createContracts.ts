@@ -4,6 +4,7 @@ import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { serializeArgs, type ContractDeployment } from "./deploymentFile/deploymentFile";
+import { hexToBytes } from "../protocol/hex";
 import { revertData } from "../protocol/revertData";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import type { Run } from "./deploymentRun";
@@ -109,7 +110,7 @@ async function create(
     block: receipt?.blockNumber ?? (await creationBlock(run, address)),
     ...(receipt === undefined ? {} : { transaction: receipt.hash }),
     args: serializeArgs(args),
-    codeHash: keccak256(code),
+    codeHash: keccak256(hexToBytes(code)),
     ...(await run.options.origin?.(name)),
   };
   await run.save({ ...run.deploymentFile, contracts: { ...run.deploymentFile.contracts, [name]: created } });

@@ -1,6 +1,6 @@
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import type { Artifacts } from "hardhat/types";
-import { compiledName, type ArtifactSource, type ContractArtifact } from "../deploy/contracts";
+import { compiledName, type ArtifactSource, type ContractArtifact, type ContractName } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 
 /** The subset of the Hardhat runtime environment that is needed to compile contracts and read their artifacts. */
@@ -11,18 +11,43 @@ export interface BuildEnvironment {
   run(task: string, args: object): Promise<unknown>;
 }
 
+/** Caches the artifacts of each build. Every task reads dozens of them, and one process can run many tasks. */
+const caches = new WeakMap<BuildEnvironment["artifacts"], Map<ContractName, ContractArtifact>>();
+
+/** Returns the source of the artifacts that Hardhat has compiled. Each one is read once, until the cache is cleared. */
+export function hardhatArtifacts(artifacts: BuildEnvironment["artifacts"]): ArtifactSource {
+  return async (name) => {
+    const cache = caches.get(artifacts) ?? new Map<ContractName, ContractArtifact>();
+    caches.set(artifacts, cache);
+    const artifact = cache.get(name) ?? (await artifacts.readArtifact(compiledName(name)));
+    cache.set(name, artifact);
+    return artifact;
+  };
+}
+
+/** Makes {@link hardhatArtifacts} read the artifacts again. Call this when the build has changed. */
+export function clearArtifactCache(artifacts: BuildEnvironment["artifacts"]): void {
+  caches.delete(artifacts);
+}
+
+/** Compiles the contracts, and clears the cached artifacts of the previous build. */
+export async function compile(hre: BuildEnvironment): Promise<void> {
+  await hre.run("compile", { quiet: true });
+  clearArtifactCache(hre.artifacts);
+}
+
 /**
  * Returns the source of contract artifacts for a task. It uses the prebuilt (packed) artifacts if they are up to date,
  * so that a task that only needs ABIs does not trigger a compilation. Otherwise, it compiles once and uses the build
  * output.
  */
 export function taskArtifacts(hre: BuildEnvironment, useBuildAsIs: boolean): ArtifactSource {
-  const build: ArtifactSource = (name) => hre.artifacts.readArtifact(compiledName(name)) as Promise<ContractArtifact>;
+  const build = hardhatArtifacts(hre.artifacts);
   // The in-process chain runs this process's build, which differs from the sources during coverage or mutation testing.
   if (useBuildAsIs || hre.network.name === HARDHAT_NETWORK_NAME) return build;
   let present: Promise<ArtifactSource> | undefined;
   return async (name) => {
-    present ??= presentArtifacts(build, () => hre.run("compile", { quiet: true }), hre.config.paths.root);
+    present ??= presentArtifacts(build, () => compile(hre), hre.config.paths.root);
     return (await present)(name);
   };
 }

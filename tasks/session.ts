@@ -10,7 +10,7 @@ import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
-import { taskArtifacts } from "./artifacts";
+import { compile, taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
@@ -158,7 +158,7 @@ async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promi
  * deploy contracts or compare bytecode use this, because they must not rely on prebuilt (packed) artifacts.
  */
 export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
-  if (args.noCompile !== true) await hre.run("compile", { quiet: true });
+  if (args.noCompile !== true) await compile(hre);
   return openSession(hre, { ...args, noCompile: true });
 }
 

@@ -65,13 +65,20 @@ function infoAt(path: string): Promise<BuildInfo> {
   return info;
 }
 
+/** Caches compilations by the path of their build info file and their qualified name. */
+const compilations = new Map<string, Compilation>();
+
 /** Returns a function that loads a contract's compilation from the Hardhat artifacts directory `root`. */
 export function buildCompilations(root = resolve(__dirname, "../../artifacts")): CompilationSource {
   return async (name) => {
     const [source, contract] = placeOf(name);
     const pointer = join(root, source, `${contract}.dbg.json`);
     const { buildInfo } = await read<{ readonly buildInfo: string }>(pointer);
-    const { input, output } = await infoAt(resolve(dirname(pointer), buildInfo));
+    const infoPath = resolve(dirname(pointer), buildInfo);
+    const key = `${infoPath}:${source}:${contract}`;
+    const known = compilations.get(key);
+    if (known !== undefined) return known;
+    const { input, output } = await infoAt(infoPath);
     const compiled = output.contracts[source]?.[contract];
     if (compiled === undefined)
       throw new DeploymentError(`${pointer} refers to a build that does not contain ${contract}. Compile again.`);
@@ -80,7 +87,7 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
       readonly sources: Readonly<Record<string, unknown>>;
     };
     const { object, immutableReferences = {} } = compiled.evm.deployedBytecode;
-    return {
+    const compilation: Compilation = {
       qualifiedName: `${source}:${contract}`,
       abi: compiled.abi,
       compiler: compiler.version,
@@ -91,6 +98,8 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
       deployedBytecode: `0x${object}`,
       immutables: Object.values(immutableReferences).flat(),
     };
+    compilations.set(key, compilation);
+    return compilation;
   };
 }
 

@@ -1,4 +1,5 @@
 import { ZeroAddress, keccak256, type Provider } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { isCodeOf, type CompilationSource } from "../build/compilation";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { create2Address, saltOf, joinHex } from "../transactions/create2";
@@ -32,7 +33,7 @@ export async function verifyCode(options: VerifyCodeOptions): Promise<readonly F
     return [
       await compareCode(options, created, code),
       await compareAddress(options, created),
-      finding(`${subject} code as recorded`, contract.codeHash, code === "0x" ? "none" : keccak256(code)),
+      finding(`${subject} code as recorded`, contract.codeHash, code === "0x" ? "none" : keccak256(hexToBytes(code))),
     ];
   });
   return [...(await Promise.all(findings)).flat(), ...(await compareArguments(options))];

@@ -2,6 +2,7 @@ import { getBytes, hexlify, isHexString, type InterfaceAbi } from "ethers";
 import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { callGasProblem, describeCallGas, missingFunctions } from "../../protocol/game/rulesCheck";
+import { compile } from "../artifacts";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
@@ -20,7 +21,7 @@ interface CheckArgs {
 async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<Uint8Array> {
   if (args.rules.startsWith("0x"))
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
-  if (args.noCompile !== true) await hre.run("compile", { quiet: true });
+  if (args.noCompile !== true) await compile(hre);
   if (!(await hre.artifacts.artifactExists(args.rules))) {
     throw new TaskError(`--rules ${args.rules}: expected an address or the name of a compiled contract.`);
   }

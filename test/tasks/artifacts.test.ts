@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Artifact } from "hardhat/types";
-import { taskArtifacts, type BuildEnvironment } from "../../tasks/artifacts";
+import { compile, taskArtifacts, type BuildEnvironment } from "../../tasks/artifacts";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 /** Hardhat in a folder without a packed build, and the tasks that it ran. */
@@ -23,6 +23,14 @@ describe("contracts that a task talks to", () => {
     const both = await Promise.all([artifacts("Gateway"), artifacts("EcosystemVault")]);
     expect(both).to.deep.equal([{ contractName: "Gateway" }, { contractName: "Vault" }]);
     expect(ran).to.deep.equal(["compile"]);
+  });
+
+  it("are read once for all tasks of a process, and again after a compilation", async () => {
+    const { hre } = environment("hardhat");
+    const first = await taskArtifacts(hre, false)("Gateway");
+    expect(await taskArtifacts(hre, false)("Gateway")).to.equal(first);
+    await compile(hre);
+    expect(await taskArtifacts(hre, false)("Gateway")).not.to.equal(first);
   });
 
   it("are those of the build as it is on the in-process chain, and where the task asks for them", async () => {

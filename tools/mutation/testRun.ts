@@ -3,6 +3,7 @@ import { artifacts, network } from "hardhat";
 import type { Artifact } from "hardhat/types";
 import Mocha from "mocha";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { clearArtifactCache } from "../../tasks/artifacts";
 import { resetChain } from "../../test/support/sharedFixture";
 import { mochaHooks } from "../../test/support/workerChain";
 import { loadSolc } from "../compiler/solc";
@@ -51,6 +52,7 @@ export async function prepareTests(): Promise<TestRun> {
   };
   return async (codes, file, titles, onEnd) => {
     replaced = codes;
+    clearArtifactCache(artifacts);
     await resetChain();
     return firstFailure(resolve(__dirname, "../..", file), titles, onEnd);
   };
