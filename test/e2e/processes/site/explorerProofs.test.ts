@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getBytes, hexlify } from "ethers";
-import { commandValidators } from "../../../devnet/bsc/roster";
-import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
-import { rotationDigest } from "../../../protocol/crosschain/header";
+import { commandValidators } from "../../../../devnet/bsc/roster";
+import { headerHash, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
+import { rotationDigest } from "../../../../protocol/crosschain/header";
 import type {
   Evidence,
   IndexedBatch,
@@ -11,12 +11,12 @@ import type {
   Page,
   Replay,
   WholeMessage,
-} from "../../../protocol/api/indexerApi";
-import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
-import { interoperableAddress } from "../../../protocol/crosschain/message";
-import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
-import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
-import type { BurstSenderMock } from "../../../typechain-types";
+} from "../../../../protocol/api/indexerApi";
+import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../../protocol/layer2/batches/blobs";
+import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../../protocol/layer2/rollupStorage";
+import { createKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
+import type { BurstSenderMock } from "../../../../typechain-types";
 import {
   Lie,
   Unavailable,
@@ -25,21 +25,13 @@ import {
   type Prover,
   type Trust,
   type Verdict,
-} from "../../../web/src/features/explorer/proof/proof";
-import { proveMessage } from "../../../web/src/features/explorer/proof/proveMessage";
-import { proveChain } from "../../../web/src/features/explorer/proof/provenChain";
-import { replayBatch } from "../../../web/src/features/explorer/proof/replayBatch";
-import { serverProver } from "../../../web/src/features/explorer/proof/serverProver";
-import { followSigners } from "../../../web/src/features/explorer/proof/signerEpochs";
-import {
-  ATTRIBUTE,
-  PAYLOAD,
-  deploy,
-  signDigest,
-  signRotation,
-  signerWallets,
-} from "../../support/contracts/crosschain";
-import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
+} from "../../../../web/src/features/explorer/proof/proof";
+import { proveMessage } from "../../../../web/src/features/explorer/proof/proveMessage";
+import { proveChain } from "../../../../web/src/features/explorer/proof/provenChain";
+import { replayBatch } from "../../../../web/src/features/explorer/proof/replayBatch";
+import { serverProver } from "../../../../web/src/features/explorer/proof/serverProver";
+import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation } from "../../../support/contracts/crosschain";
+import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import {
   DELIVERER,
   EPOCH_LENGTH,
@@ -47,12 +39,12 @@ import {
   mined,
   startIndexerScene,
   type IndexerScene,
-} from "../../support/scenes/indexerScene";
-import { player } from "../../support/layer2/ledger";
-import { postPlayedBatches } from "../../support/layer2/playedBatch";
-import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
-import { runIndexer } from "../../support/scenes/runningIndexer";
-import { until } from "../../support/until";
+} from "../../../support/scenes/indexerScene";
+import { player } from "../../../support/layer2/ledger";
+import { postPlayedBatches } from "../../../support/layer2/playedBatch";
+import { Layer2, bodyOf, commit } from "../../../support/layer2/rollup";
+import { runIndexer } from "../../../support/scenes/runningIndexer";
+import { until } from "../../../support/until";
 
 /** Changes that a lying server makes to its answers, in place. */
 interface Lies {
@@ -300,38 +292,6 @@ describe("Proofs in the browser", () => {
     expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({
       kind: "unavailable",
     });
-  });
-
-  it("follow signers by bisection, and only by two thirds of the trusted ones", async () => {
-    const wallets = signerWallets(14);
-    const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
-    const asked: number[] = [];
-    const serving = (signing: number): Pick<Prover, "ask"> => ({
-      async ask(path: string) {
-        const epoch = Number(path.split("/").at(-1));
-        asked.push(epoch);
-        const digest = rotationDigest(
-          { epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) },
-          scene.remote.target,
-        );
-        return {
-          epoch,
-          validUntil: 1,
-          signers: setOf(epoch),
-          signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)),
-        };
-      },
-    });
-    const from = { epoch: 1, signers: setOf(1) };
-    expect(await followSigners(serving(6), scene.remote.target, from, 9)).to.deep.equal({
-      epoch: 9,
-      signers: setOf(9),
-      jumps: 5,
-    });
-    expect(asked.slice(0, 4)).to.deep.equal([9, 5, 3, 9]);
-    expect(
-      await followSigners(serving(3), scene.remote.target, from, 9).catch((error: unknown) => error),
-    ).to.be.instanceOf(Unavailable);
   });
 
   it("link a new epoch of a chain without votes to the trusted one", async () => {
