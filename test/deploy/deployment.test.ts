@@ -21,11 +21,13 @@ import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roles/roleTable";
 import { rejection, errorOf } from "../support/expectError";
+import { scaled } from "../support/operationCount";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
   REMOTE_LANE,
   businessParameters,
+  coreParameters,
   deployBusiness,
   deployHome,
   deployRunningHome,
@@ -69,6 +71,14 @@ async function firstBlockOf(address: string): Promise<number> {
   for (let block = await ethers.provider.getBlockNumber(); ; block--) {
     if ((await ethers.provider.getCode(address, block - 1)) === "0x") return block;
   }
+}
+
+/** Restores the deployed home chain, and returns it with the options for a second run. */
+async function finishedRun() {
+  const first = await deployHome();
+  const options = await optionsFor(first.parameters);
+  await options.deploymentStore.save(first.deploymentFile);
+  return { first, options };
 }
 
 async function stopped(promise: Promise<unknown>): Promise<void> {
@@ -248,8 +258,7 @@ describe("deployment", () => {
     });
 
     it("refuses a lane afterwards and names who can open it", async () => {
-      const options = await optionsFor(await homeParameters());
-      await deploy(options);
+      const { options } = await finishedRun();
       const error = await rejection(openLane(options, { ...REMOTE_LANE, chainId: 97n }));
       expect(error.message).to.contain(options.parameters.multisig).and.contain("qcp:add-lane");
     });
@@ -257,8 +266,7 @@ describe("deployment", () => {
 
   describe("second run", () => {
     it("sends nothing [DEPLOY-3]", async () => {
-      const options = await optionsFor(await homeParameters());
-      const first = await deploy(options);
+      const { options, first } = await finishedRun();
       const height = await ethers.provider.getBlockNumber();
       const second = await deploy(options);
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
@@ -285,8 +293,7 @@ describe("deployment", () => {
     });
 
     it("finds everything again where the record was lost [DEPLOY-4]", async () => {
-      const options = await optionsFor(await homeParameters());
-      const first = await deploy(options);
+      const { options, first } = await finishedRun();
       const height = await ethers.provider.getBlockNumber();
       const second = await deploy({ ...options, deploymentStore: memoryDeploymentStore() });
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
@@ -297,8 +304,7 @@ describe("deployment", () => {
     });
 
     it("refuses parameters that lead to other addresses than the record's [DEPLOY-4]", async () => {
-      const options = await optionsFor(await homeParameters());
-      await deploy(options);
+      const { options } = await finishedRun();
       const parameters = { ...options.parameters, rotationDelay: 30n };
       const error = await rejection(deploy({ ...options, parameters }));
       expect(error.message).to.contain("Gateway is recorded at").and.contain("DEPLOYMENT_SALT");
@@ -306,15 +312,14 @@ describe("deployment", () => {
     });
 
     it("rejects settings that leave out an application that is already deployed", async () => {
-      const options = await optionsFor(await homeParameters());
-      await deploy(options);
+      const { options } = await finishedRun();
       const error = await rejection(deploy({ ...options, parameters: { ...options.parameters, apps: {} } }));
       expect(error.message).to.contain("already deployed").and.contain("APPS");
     });
 
     it("sets the fees of its lanes before the hand-over, and leaves them alone after it", async () => {
       const fees = { base: 5n, perGas: 6n, perByte: 7n };
-      const options = await optionsFor(await homeParameters({ lanes: [{ ...REMOTE_LANE, fees }] }));
+      const options = await optionsFor(await coreParameters({ lanes: [{ ...REMOTE_LANE, fees }] }));
       const { gateway } = await deploy(options);
       expect(await gateway.laneFees(REMOTE_CHAIN)).to.deep.equal([5n, 6n, 7n]);
       await deploy({ ...options, parameters: { ...options.parameters, lanes: [REMOTE_LANE] } });
@@ -322,15 +327,14 @@ describe("deployment", () => {
     });
 
     it("refuses another lane gateway than the one that is open for good", async () => {
-      const options = await optionsFor(await homeParameters());
-      await deploy(options);
+      const { options } = await finishedRun();
       const error = await rejection(openLane(options, { ...REMOTE_LANE, gateway: options.parameters.multisig }));
       expect(error.key).to.equal("LANES");
     });
   });
 
   it("does not hand over nodes that obey another account than the registry", async () => {
-    const options = await optionsFor(await homeParameters());
+    const options = await optionsFor(await coreParameters());
     const observe = ({ step }: DeploymentEvent): void => {
       if (step === "roles") throw new Error("the machine stopped");
     };
@@ -350,7 +354,7 @@ describe("deployment", () => {
   });
 
   it("resumes after a failure at any step [DEPLOY-3]", async () => {
-    const parameters = await homeParameters();
+    const parameters = await coreParameters();
     const start: unknown = await ethers.provider.send("evm_snapshot", []);
     const steps = new Set<string>();
     const keyOf = ({ step, phase }: DeploymentEvent): string => `${step} ${phase}`;
@@ -384,7 +388,7 @@ describe("deployment", () => {
   });
 
   it("leaves nothing to a multisig, a guardian and a sequencer that were corrected before the hand-over [DEPLOY-6]", async () => {
-    const meant = await homeParameters();
+    const meant = await coreParameters();
     const { user } = await parts();
     const wrong = await user.getAddress();
     const rollup = meant.rollup && { ...meant.rollup, sequencer: wrong };
@@ -407,7 +411,7 @@ describe("deployment", () => {
   });
 
   it("funds the release schedule in the hand-over, and only once", async () => {
-    const options = await optionsFor(await homeParameters());
+    const options = await optionsFor(await coreParameters());
     const { token, parameters } = await deployChain(options);
     const { cos, releaseSchedule } = token!;
     expect(await cos.balanceOf(releaseSchedule)).to.equal(0n);
@@ -454,7 +458,7 @@ describe("deployment", () => {
   });
 
   it("starts over where a local chain was started anew", async () => {
-    const parameters = await homeParameters();
+    const parameters = await scaled(businessParameters, homeParameters)();
     const options = await optionsFor(parameters);
     const start = (await ethers.provider.send("evm_snapshot", [])) as string;
     const first = await deploy(options);

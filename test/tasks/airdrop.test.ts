@@ -9,7 +9,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
-import { homeParameters, optionsFor, parts } from "../support/scenes/deployment";
+import { coreParameters, deployHome, optionsFor, parts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorMessageOf } from "./support";
 
@@ -35,11 +35,8 @@ async function folder(): Promise<Files> {
 
 async function home(): Promise<AirdropFixture> {
   const files = await folder();
-  const options = {
-    ...(await optionsFor(await homeParameters())),
-    deploymentStore: fileDeploymentStore(files.deploymentFile),
-  };
-  const deployment = await deploy(options);
+  const deployment = await deployHome();
+  await fileDeploymentStore(files.deploymentFile).save(deployment.deploymentFile);
   const { token } = deployment;
   if (token === undefined) throw new Error("no COS");
   const accounts = (await ethers.getSigners()).slice(0, 4).map(({ address }) => address);
@@ -318,7 +315,7 @@ describe("vesting:release", () => {
     const { files } = await loadFixture(home);
     expect(await errorMessageOf(run(files, "vesting:release", { group: "friends" }))).to.contain("--group friends");
     const later = await folder();
-    const parameters = await homeParameters();
+    const parameters = await coreParameters();
     if (parameters.token === undefined) throw new Error("no COS");
     const start = BigInt(await time.latest());
     const { vesting } = parameters.token;

@@ -24,10 +24,8 @@ import {
   REMOTE_GATEWAY,
   attesters,
   businessParameters,
-  homeParameters,
   optionsFor,
   parts,
-  startValidators,
   testArtifacts,
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
@@ -84,32 +82,33 @@ describe("tasks", () => {
   });
 
   describe("deploy and verify:state", () => {
-    it("deploy, do nothing the second time, and find no difference", async () => {
+    async function deployedByTask() {
       const file = await writeDeploymentFile();
-      const start = (await ethers.provider.send("evm_snapshot", [])) as string;
       const { lines, ...deploymentFile } = await recordingSay(() =>
         run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true, quiet: false }),
       );
+      return { file, lines, deploymentFile };
+    }
+
+    it("deploy, do nothing the second time, and find no difference", async () => {
+      const { file, lines, deploymentFile } = await loadFixture(deployedByTask);
       expect(lines.join("\n")).to.contain("of the supply) in the first 30 days");
       expect(await fileDeploymentStore(file).load()).to.deep.equal(deploymentFile);
       const height = await ethers.provider.getBlockNumber();
       await run(file, "deploy", { noCompile: true });
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
       expect(await run<readonly unknown[]>(file, "verify:state", { noCompile: true })).to.have.length.greaterThan(40);
-      await ethers.provider.send("evm_revert", [start]);
     });
 
     it("refuse roles that are not as in roles.ts, whoever lacks or holds them", async () => {
-      const file = await writeDeploymentFile();
-      const start = (await ethers.provider.send("evm_snapshot", [])) as string;
-      const { contracts } = await run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true });
+      const { file, deploymentFile } = await loadFixture(deployedByTask);
+      const { contracts } = deploymentFile;
       const { guardian } = await parts();
       const manager = await ethers.getContractAt("AccessManager", contracts.AccessManager?.address ?? "", guardian);
       await manager.renounceRole(GUARDIAN_ROLE, guardian);
       expect(await errorMessageOf(run(file, "deploy", { noCompile: true }))).to.contain(
         "missing: GUARDIAN, Gateway.pauseLane",
       );
-      await ethers.provider.send("evm_revert", [start]);
     });
 
     it("refuse a state that differs, with what was found", async () => {
@@ -335,7 +334,9 @@ describe("tasks", () => {
       const source = providerAt(node.url, node.chainId);
       try {
         const { multisig, guardian } = await parts();
-        const genesis = { operators: (await source.listAccounts()).slice(3, 7).map(({ address }) => address) };
+        const latest = await source.getBlock("latest");
+        const signers = sortSigners(attesters().map(({ address }) => address));
+        const genesis = { epoch: 1n, validUntil: BigInt(latest!.timestamp) + 86_400n, signers };
         const holders = { multisig: await multisig.getAddress(), guardian: await guardian.getAddress() };
         const limits = LOCAL_LANE_LIMITS;
         const there = {
@@ -349,11 +350,10 @@ describe("tasks", () => {
         const file = await writeDeploymentFile();
         const lanes = [{ chainId: 31_338n, gateway: remoteGateway, limits }];
         const options = {
-          ...(await optionsFor(await homeParameters({ lanes }))),
+          ...(await optionsFor(await businessParameters({ lanes }))),
           deploymentStore: fileDeploymentStore(file),
         };
         const here = await deploy(options);
-        await startValidators(here);
         await openLane(there, { chainId: 31_337n, gateway: await here.gateway.getAddress(), limits });
 
         const receiver = await ethers.deployContract("ReceiverMock");

@@ -18,6 +18,7 @@ import {
   readPacked,
   writePacked,
 } from "../../../deploy/build/packedArtifacts";
+import { scaled } from "../../support/operationCount";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const OWN = "contracts/token/Vault.sol";
@@ -119,8 +120,10 @@ describe("packed build", () => {
   it("has the contents of the build, the same text each time", async () => {
     const text = await packBuild();
     expect(await packBuild()).to.equal(text);
-    await writePacked(text, root);
-    expect(await readPacked(root)).to.equal(text);
+    // Compressing the whole build takes several seconds.
+    const written = scaled(text.slice(0, 50_000), text);
+    await writePacked(written, root);
+    expect(await readPacked(root)).to.equal(written);
     const { contracts } = JSON.parse(text) as { readonly contracts: Readonly<Record<string, ContractArtifact>> };
     const build = buildArtifacts();
     for (const name of CONTRACT_NAMES) {

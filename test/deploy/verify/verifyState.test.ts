@@ -13,9 +13,11 @@ import type { Finding } from "../../../deploy/finding";
 import { verifyCode } from "../../../deploy/verify/verifyCode";
 import { verifyState } from "../../../deploy/verify/verifyState";
 import { verifyVaults } from "../../../deploy/verify/verifyVaults";
+import { scaled } from "../../support/operationCount";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
+  coreParameters,
   deployBusiness,
   deployHome,
   homeParameters,
@@ -394,7 +396,7 @@ describe("verifyState", () => {
     const fewer = await differences(deployment, { parameters: { registry: { ...registry, genesisOperators } } });
     expect(fewer.map(({ subject }) => subject)).to.deep.equal(["NodeStaking arguments"]);
     const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
-    const parameters = await homeParameters({ revenue: { ...revenue, tokens: [token] } });
+    const parameters = await coreParameters({ revenue: { ...revenue, tokens: [token] } });
     const other = await deploy(await optionsFor(parameters));
     const found = await differences(other, { parameters: { revenue } });
     expect(found.map(({ subject }) => subject)).to.deep.equal(["RevenueSplitter arguments"]);
@@ -436,11 +438,13 @@ describe("verifyState", () => {
   it("compares every contract's code with that of this build", async () => {
     const deployment = await loadFixture(deployHome);
     const names = Object.keys(deployment.deploymentFile.contracts) as ContractName[];
-    for (const changed of names) {
+    const halves = [0, 1].map((half) => names.filter((_, index) => index % 2 === half));
+    const singles = names.map((name) => [name]);
+    for (const changed of scaled(halves, singles)) {
       // One bit of the build's code, outside its immutables: at the very end.
       const other: CompilationSource = async (name) => {
         const compilation = await compilations(name);
-        if (name !== changed) return compilation;
+        if (!changed.includes(name as ContractName)) return compilation;
         const { deployedBytecode } = compilation;
         const last = (Number.parseInt(deployedBytecode.slice(-1), 16) ^ 1).toString(16);
         return { ...compilation, deployedBytecode: deployedBytecode.slice(0, -1) + last };
@@ -450,9 +454,14 @@ describe("verifyState", () => {
       );
       expect(code).to.have.lengthOf(names.length);
       const different = code.filter(({ verdict }) => verdict !== "same");
-      expect(different).to.deep.equal([
-        { subject: `${changed} code`, expected: "that of this build", found: "other code", verdict: "different" },
-      ]);
+      expect(different).to.deep.equal(
+        changed.map((name) => ({
+          subject: `${name} code`,
+          expected: "that of this build",
+          found: "other code",
+          verdict: "different",
+        })),
+      );
     }
   });
 

@@ -11,6 +11,7 @@ import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/ui/review";
 import { Site } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
+import { loadSharedFixture } from "../sharedFixture";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
 import { installApps } from "../../../web/src/chain/webApps";
 import { NAME_SERVICE } from "../../../web/src/features/people/names/nameService";
@@ -18,8 +19,15 @@ import { NAME_RESOLVER } from "../../../web/src/features/people/names/names";
 
 const KEY = new Wallet(id("holder"));
 
-/** Deploys a funded home chain with validators and many places; the holder has BNB and COS. */
-export async function deployForWebApp() {
+/**
+ * Returns a funded home chain with validators and many places, on which the holder has BNB and COS. A process deploys
+ * it once, and every call restores it, which undoes what the test has done on the chain so far.
+ */
+export function deployForWebApp(): ReturnType<typeof fundedHome> {
+  return loadSharedFixture(fundedHome);
+}
+
+async function fundedHome() {
   const parameters = await homeParameters();
   const registry = parameters.registry && {
     ...parameters.registry,

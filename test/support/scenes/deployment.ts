@@ -1,7 +1,6 @@
 import { artifacts, ethers } from "hardhat";
 import { type Wallet, getAddress, id, type Signer } from "ethers";
 import { readApplications } from "../../../deploy/applications";
-import { compiledName, type ArtifactSource, type ContractArtifact } from "../../../deploy/contracts";
 import { deploy, deployChain, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentOptions } from "../../../deploy/deploymentRun";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
@@ -10,7 +9,9 @@ import { EnvironmentReader } from "../../../deploy/parameters/environment";
 import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/parameters/lanes";
 import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
+import { hardhatArtifacts } from "../../../tasks/artifacts";
 import { namedWallet } from "../namedWallet";
+import { scaled } from "../operationCount";
 import { loadSharedFixture } from "../sharedFixture";
 
 /** Remote chain of a lane, simulated by signatures. */
@@ -45,8 +46,7 @@ export function attesters(): readonly Wallet[] {
 }
 
 /** The test run's build, which is instrumented while measuring coverage. */
-export const testArtifacts: ArtifactSource = (name) =>
-  artifacts.readArtifact(compiledName(name)) as Promise<ContractArtifact>;
+export const testArtifacts = hardhatArtifacts(artifacts);
 
 export async function homeParameters(change: Partial<DeploymentParameters> = {}): Promise<DeploymentParameters> {
   const { multisig, guardian, operators, sequencer } = await parts();
@@ -66,6 +66,11 @@ export async function homeParameters(change: Partial<DeploymentParameters> = {})
     start: BigInt(latest?.timestamp ?? 0) - 3n * 31_536_000n,
   };
   return { ...localParameters(choice), ...change };
+}
+
+/** Like `homeParameters`, but only a full run includes the optional applications, which take longer to deploy. */
+export function coreParameters(change: Partial<DeploymentParameters> = {}): Promise<DeploymentParameters> {
+  return homeParameters(scaled({ apps: {}, ...change }, change));
 }
 
 export async function businessParameters(change: Partial<DeploymentParameters> = {}): Promise<DeploymentParameters> {

@@ -11,8 +11,8 @@ import type { L2Table } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
-import { parts } from "../../support/scenes/deployment";
-import { errorMessageOf, run, running, type TasksFixture } from "../support";
+import { coreParameters, parts } from "../../support/scenes/deployment";
+import { deployed, errorMessageOf, run, running, type TasksFixture } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { questEvidence } from "../../../sdk/layer2/questEvidence";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -27,6 +27,8 @@ type Args = Readonly<Record<string, unknown>>;
 
 describe("tasks of layer 2", () => {
   let fixture: TasksFixture;
+  /** A second deployment on the same chain, whose layer 2 has no sequencer. */
+  let idle: TasksFixture;
   let layer2: RunningLayer2;
   let api: SequencerApi;
   let rollup: Rollup;
@@ -36,6 +38,7 @@ describe("tasks of layer 2", () => {
 
   before(async () => {
     fixture = await running();
+    idle = await deployed(await coreParameters());
     layer2 = await startLayer2(fixture.deployment);
     api = new SequencerApi(layer2.url, fetch);
     const { rollup: contracts } = fixture.deployment;
@@ -121,8 +124,9 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain(
         "--sequencer here",
       );
-      const { file } = await running();
-      const foreign = errorMessageOf(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));
+      const foreign = errorMessageOf(
+        run(idle.file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }),
+      );
       expect(await foreign).to.contain("serves the rollup");
     });
   });
@@ -441,7 +445,7 @@ describe("tasks of layer 2", () => {
         price: await rollup.depositPrice(),
         frozen: false,
       });
-      expect(await run((await running()).file, "layer2:status", {})).to.include({ number: 0n, opensAt: undefined });
+      expect(await run(idle.file, "layer2:status", {})).to.include({ number: 0n, opensAt: undefined });
       const alone = await run<RollupStatus>(fixture.file, "layer2:status", { poster: ZeroAddress });
       expect(alone.number).to.be.at.least(number);
       expect(await run(fixture.file, "layer2:status", { from: `0x${"11".repeat(20)}` })).to.include({ frozen: false });

@@ -8,7 +8,7 @@ import type { RoleOutcome } from "../../../tasks/role/act";
 import type { PendingCall } from "../../../tasks/role/pending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
-import { REMOTE_GATEWAY, homeParameters, parts } from "../../support/scenes/deployment";
+import { REMOTE_GATEWAY, coreParameters, parts } from "../../support/scenes/deployment";
 import {
   afresh,
   differences,
@@ -28,7 +28,7 @@ interface SafeFixture extends TasksFixture {
 
 async function underSafe(): Promise<SafeFixture> {
   const safe = await createSafe((await parts()).deployer);
-  const { deployment, file } = await deployed(await homeParameters({ multisig: safe }));
+  const { deployment, file } = await deployed(await coreParameters({ multisig: safe }));
   return { deployment, file, safe, batch: join(dirname(file), "batch.json") };
 }
 

@@ -17,10 +17,14 @@ describe("The pages' texts", () => {
   const translationsIn = (file: string) =>
     Object.entries(JSON.parse(readFileSync(join(SOURCES, file), "utf8")) as Record<string, string>);
   const chinese = catalogues.flatMap(translationsIn);
+  let texts: ReturnType<typeof findTexts>;
+  before(() => {
+    texts = findTexts();
+  });
   afterEach(() => setLanguage("en-GB", {}));
 
   it("are all in Chinese, once and with their placeholders, and none stands bare in markup", () => {
-    const { marked, bare } = findTexts();
+    const { marked, bare } = texts;
     const used = new Set([
       ...marked.map(([, text]) => text),
       ...Object.values(CONDITIONS).map(([, meaning]) => meaning),
@@ -43,7 +47,7 @@ describe("The pages' texts", () => {
   it("are translated in an application's folder exactly if only that application uses them", () => {
     const ownerOf = (file: string): string => applicationOf(`web/src/${file}`) ?? "core";
     const owners = new Map<string, string>();
-    for (const [file, text] of findTexts().marked)
+    for (const [file, text] of texts.marked)
       owners.set(text, (owners.get(text) ?? ownerOf(file)) === ownerOf(file) ? ownerOf(file) : "core");
     const misplaced = catalogues.flatMap((file) =>
       translationsIn(file)

@@ -4,6 +4,7 @@ import { packGlb } from "../../../web/src/features/world/models/drawGlb";
 import { KIT } from "../../../web/src/features/world/models/kit";
 import { PARCEL, WEARABLE, boundsOf, readModels, type Placed } from "../../../web/src/features/world/models/readModels";
 import { ContentError } from "../../../web/src/features/world/models/contentError";
+import { operationCount } from "../../support/operationCount";
 import { Random } from "../../support/random";
 import { png, stack } from "../../support/world/models";
 
@@ -77,11 +78,12 @@ describe("readModels", () => {
     for (const [name, bytes] of Object.entries(KIT)) expect(outcome([{ bytes }]), name).to.be.within(10, 1_000);
   });
 
-  it("accepts none of 5,000 damaged files with too many triangles or a stray vertex [WORLD-5]", () => {
+  it("accepts no damaged file with too many triangles or a stray vertex [WORLD-5]", () => {
     const [random, originals] = [new Random(1), [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })]];
     const values = [-1, 0, 1, 0.5, 3, 1e9, 2 ** 53, -1e308, 1e308, null, "7", "__proto__", [], {}, [0, 0, 0, 0], true];
     let accepted = 0;
-    for (let round = 0; round < 5_000; round++) {
+    const rounds = operationCount(5_000);
+    for (let round = 0; round < rounds; round++) {
       const file = Buffer.from(originals[random.below(originals.length)] as Uint8Array);
       const end = 20 + file.readUInt32LE(12);
       const slots: (readonly [Record<string, unknown>, string])[] = [];
@@ -100,6 +102,6 @@ describe("readModels", () => {
       expect(triangles).to.be.at.most(PARCEL.TRIANGLES);
       expect(PARCEL.box.containsBox(boundsOf(readModels(model, PARCEL))), JSON.stringify(json)).to.equal(true);
     }
-    expect(accepted).to.be.within(500, 4_500);
+    expect(accepted).to.be.within(rounds / 10, (9 * rounds) / 10);
   });
 });
