@@ -358,9 +358,13 @@ describe("deployment", () => {
     const start: unknown = await ethers.provider.send("evm_snapshot", []);
     const steps = new Set<string>();
     const keyOf = ({ step, phase }: DeploymentEvent): string => `${step} ${phase}`;
+    // Every contract is created by the same code, so a short run interrupts only a few of the creations.
+    const interrupted = scaled(/^(?!create )|^create (AccessManager|Gateway|TicTacToe)$/, /./);
     const complete = await deploy({
       ...(await optionsFor(parameters)),
-      observe: (event) => void steps.add(keyOf(event)),
+      observe(event) {
+        if (interrupted.test(event.step)) steps.add(keyOf(event));
+      },
     });
     expect(steps.size).to.be.greaterThan(15);
 
@@ -370,7 +374,7 @@ describe("deployment", () => {
     const stops = new Set<string>();
     const observe = (event: DeploymentEvent): void => {
       const key = keyOf(event);
-      if (event.phase === "done" || stops.has(key)) return;
+      if (event.phase === "done" || stops.has(key) || !interrupted.test(event.step)) return;
       stops.add(key);
       throw new Error("the machine stopped");
     };

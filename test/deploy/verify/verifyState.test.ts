@@ -27,6 +27,8 @@ import {
 } from "../../support/scenes/deployment";
 
 const compilations = buildCompilations(hre.config.paths.artifacts);
+/** The fixture for checks that apply to every chain. A business chain has far fewer values to read. */
+const deployAnyChain = scaled(deployBusiness, deployHome);
 
 interface Change {
   readonly parameters?: Partial<DeploymentParameters>;
@@ -80,7 +82,7 @@ describe("verifyState", () => {
   });
 
   it("finds a member that nobody expects", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { user } = await parts();
     const account = await user.getAddress();
     const { accessManager } = deployment;
@@ -103,7 +105,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lost member", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { guardian } = await parts();
     const account = await guardian.getAddress();
     await deployment.accessManager.connect(guardian).renounceRole(2, account);
@@ -114,7 +116,7 @@ describe("verifyState", () => {
   });
 
   it("finds a function that was given to another role", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { accessManager, gateway } = deployment;
     const selectors = [gateway.interface.getFunction("addLane").selector];
     const target = await gateway.getAddress();
@@ -127,7 +129,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed limits and a pause of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const limits = { headerInterval: 2, maxGas: 5_000_000, maxBytes: 48_000 };
     const data = gateway.interface.encodeFunctionData("setLimits", [REMOTE_CHAIN, limits]);
@@ -139,7 +141,7 @@ describe("verifyState", () => {
   });
 
   it("finds a changed minimum gas of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setMinGas", [REMOTE_CHAIN, 1_000_000]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -149,7 +151,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed fees of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 1, perGas: 2, perByte: 3 }]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -184,7 +186,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lane that nobody expects, and one that is missing", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const unexpected = await differences(deployment, { parameters: { lanes: [] }, deploymentFile: { lanes: [] } });
     expect(unexpected).to.deep.equal([
       { subject: "lane 56", expected: "none", found: REMOTE_GATEWAY, verdict: "different" },
@@ -426,7 +428,7 @@ describe("verifyState", () => {
   });
 
   it("finds code that changed since it was recorded", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
@@ -486,7 +488,7 @@ describe("verifyState", () => {
   });
 
   it("finds an argument other than the one that the contract was created with", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");

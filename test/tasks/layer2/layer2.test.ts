@@ -159,7 +159,10 @@ describe("tasks of layer 2", () => {
   });
 
   describe("layer2:list-game and layer2:play", () => {
-    before(() => ask("layer2:list-game", ALICE, { game: TIC_TAC_TOE }));
+    before(async () => {
+      await ask("layer2:list-game", ALICE, { game: TIC_TAC_TOE });
+      await until("the game is listed", async () => (await api.games())[0]);
+    });
 
     const play = (from: string, session: number, args: Args): Promise<L2Table> =>
       ask<L2Table>("layer2:play", from, { session: `${session}`, ...args });

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { type JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
-import { deploy } from "../../../deploy/deployment";
-import type { DeploymentEvent } from "../../../deploy/deploymentRun";
-import { localParameters } from "../../../deploy/parameters";
-import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
-import { ensureCreate2Proxy } from "../../../deploy/transactions/create2";
-import { sortSigners } from "../../../protocol/crosschain/quorum";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
-import { startBalancedNodes } from "../../support/endpoints/balancedNodes";
-import type { Listening } from "../../support/endpoints/loopback";
-import { accountOf, providerAt } from "../../support/localAccounts";
+import { deploy } from "../../../../deploy/deployment";
+import type { DeploymentEvent } from "../../../../deploy/deploymentRun";
+import { localParameters } from "../../../../deploy/parameters";
+import { memoryDeploymentStore } from "../../../../deploy/deploymentFile/deploymentFile";
+import { ensureCreate2Proxy } from "../../../../deploy/transactions/create2";
+import { sortSigners } from "../../../../protocol/crosschain/quorum";
+import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { startBalancedNodes } from "../../../support/endpoints/balancedNodes";
+import type { Listening } from "../../../support/endpoints/loopback";
+import { accountOf, providerAt } from "../../../support/localAccounts";
 
 const CHAIN_ID = 31_337;
 /** Numbers of blocks by which one node lags behind the other. */
