@@ -83,6 +83,8 @@ describe("tasks of layer 2", () => {
     it("pays in for somebody else, without waiting", async () => {
       const made = await ask<Deposit>("layer2:deposit", ALICE, { amount: "1", to: await address(BOB), wait: "0" });
       expect(made.balance).to.equal(undefined);
+      // A second deposit would open another account if the first one had not arrived yet.
+      await until("the deposit arrives", () => balanceOf(BOB));
       await ask("layer2:deposit", BOB, { amount: "1" });
       expect(await balanceOf(BOB)).to.equal(parseEther("2"));
     });
