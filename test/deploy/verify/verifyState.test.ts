@@ -13,9 +13,11 @@ import type { Finding } from "../../../deploy/finding";
 import { verifyCode } from "../../../deploy/verify/verifyCode";
 import { verifyState } from "../../../deploy/verify/verifyState";
 import { verifyVaults } from "../../../deploy/verify/verifyVaults";
+import { scaled } from "../../support/operationCount";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
+  coreParameters,
   deployBusiness,
   deployHome,
   homeParameters,
@@ -25,6 +27,8 @@ import {
 } from "../../support/scenes/deployment";
 
 const compilations = buildCompilations(hre.config.paths.artifacts);
+/** The fixture for checks that apply to every chain. A business chain has far fewer values to read. */
+const deployAnyChain = scaled(deployBusiness, deployHome);
 
 interface Change {
   readonly parameters?: Partial<DeploymentParameters>;
@@ -78,7 +82,7 @@ describe("verifyState", () => {
   });
 
   it("finds a member that nobody expects", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { user } = await parts();
     const account = await user.getAddress();
     const { accessManager } = deployment;
@@ -101,7 +105,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lost member", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { guardian } = await parts();
     const account = await guardian.getAddress();
     await deployment.accessManager.connect(guardian).renounceRole(2, account);
@@ -112,7 +116,7 @@ describe("verifyState", () => {
   });
 
   it("finds a function that was given to another role", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { accessManager, gateway } = deployment;
     const selectors = [gateway.interface.getFunction("addLane").selector];
     const target = await gateway.getAddress();
@@ -125,7 +129,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed limits and a pause of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const limits = { headerInterval: 2, maxGas: 5_000_000, maxBytes: 48_000 };
     const data = gateway.interface.encodeFunctionData("setLimits", [REMOTE_CHAIN, limits]);
@@ -137,7 +141,7 @@ describe("verifyState", () => {
   });
 
   it("finds a changed minimum gas of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setMinGas", [REMOTE_CHAIN, 1_000_000]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -147,7 +151,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed fees of a lane", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 1, perGas: 2, perByte: 3 }]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -182,7 +186,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lane that nobody expects, and one that is missing", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const unexpected = await differences(deployment, { parameters: { lanes: [] }, deploymentFile: { lanes: [] } });
     expect(unexpected).to.deep.equal([
       { subject: "lane 56", expected: "none", found: REMOTE_GATEWAY, verdict: "different" },
@@ -394,7 +398,7 @@ describe("verifyState", () => {
     const fewer = await differences(deployment, { parameters: { registry: { ...registry, genesisOperators } } });
     expect(fewer.map(({ subject }) => subject)).to.deep.equal(["NodeStaking arguments"]);
     const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
-    const parameters = await homeParameters({ revenue: { ...revenue, tokens: [token] } });
+    const parameters = await coreParameters({ revenue: { ...revenue, tokens: [token] } });
     const other = await deploy(await optionsFor(parameters));
     const found = await differences(other, { parameters: { revenue } });
     expect(found.map(({ subject }) => subject)).to.deep.equal(["RevenueSplitter arguments"]);
@@ -424,7 +428,7 @@ describe("verifyState", () => {
   });
 
   it("finds code that changed since it was recorded", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
@@ -436,11 +440,13 @@ describe("verifyState", () => {
   it("compares every contract's code with that of this build", async () => {
     const deployment = await loadFixture(deployHome);
     const names = Object.keys(deployment.deploymentFile.contracts) as ContractName[];
-    for (const changed of names) {
+    const halves = [0, 1].map((half) => names.filter((_, index) => index % 2 === half));
+    const singles = names.map((name) => [name]);
+    for (const changed of scaled(halves, singles)) {
       // One bit of the build's code, outside its immutables: at the very end.
       const other: CompilationSource = async (name) => {
         const compilation = await compilations(name);
-        if (name !== changed) return compilation;
+        if (!changed.includes(name as ContractName)) return compilation;
         const { deployedBytecode } = compilation;
         const last = (Number.parseInt(deployedBytecode.slice(-1), 16) ^ 1).toString(16);
         return { ...compilation, deployedBytecode: deployedBytecode.slice(0, -1) + last };
@@ -450,9 +456,14 @@ describe("verifyState", () => {
       );
       expect(code).to.have.lengthOf(names.length);
       const different = code.filter(({ verdict }) => verdict !== "same");
-      expect(different).to.deep.equal([
-        { subject: `${changed} code`, expected: "that of this build", found: "other code", verdict: "different" },
-      ]);
+      expect(different).to.deep.equal(
+        changed.map((name) => ({
+          subject: `${name} code`,
+          expected: "that of this build",
+          found: "other code",
+          verdict: "different",
+        })),
+      );
     }
   });
 
@@ -477,7 +488,7 @@ describe("verifyState", () => {
   });
 
   it("finds an argument other than the one that the contract was created with", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await loadFixture(deployAnyChain);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
