@@ -1,17 +1,16 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MaxUint256, parseEther } from "ethers";
 import { ADMIN_ROLE, GUARDIAN_ROLE, PAUSER_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { REMOTE_CHAIN } from "../support/scenes/deployment";
-import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Mainnet } from "../support/scenes/mainnet";
+import { executeDelayed, fundedAccount, giveCos, loadMainnet } from "../support/scenes/mainnet";
 
 const DAY = 86_400;
-const mainnet = (): Promise<Mainnet> => deployMainnet();
 
 describe("Administration with the mainnet values", () => {
   describe("a stolen multisig", () => {
     it("cannot change a role before a staker and a delegator have withdrawn [DEPLOY-9]", async () => {
-      const scene = await loadFixture(mainnet);
+      const scene = await loadMainnet();
       const { accessManager: manager, token, cosStaking, delegation } = scene.deployment;
       const [holder, thief, validator] = [
         await fundedAccount("holder"),
@@ -48,7 +47,7 @@ describe("Administration with the mainnet values", () => {
     });
 
     it("cannot get around the council with any of ADMIN's functions, or by scheduling many calls [DEPLOY-7]", async () => {
-      const { deployment, multisig, council } = await loadFixture(mainnet);
+      const { deployment, multisig, council } = await loadMainnet();
       const { accessManager: manager, token } = deployment;
       const [thief, vault] = [(await fundedAccount("thief")).address, await token!.ecosystemVault.getAddress()];
       const { interface: abi } = manager;
@@ -85,7 +84,7 @@ describe("Administration with the mainnet values", () => {
 
   describe("a stolen guardian key", () => {
     it("is replaced and its pause is lifted two days after the council reacts, although ADMIN's delay is 16 days", async () => {
-      const scene = await loadFixture(mainnet);
+      const scene = await loadMainnet();
       const { deployment, multisig, guardian, council } = scene;
       const { accessManager: manager, gateway } = deployment;
       const unpause = gateway.interface.encodeFunctionData("unpauseLane", [REMOTE_CHAIN]);
@@ -117,7 +116,7 @@ describe("Administration with the mainnet values", () => {
 
   describe("a stolen council", () => {
     it("cannot switch off the registry's automatic pause, and blocks ADMIN for at most 730 days [DEPLOY-8]", async () => {
-      const scene = await loadFixture(mainnet);
+      const scene = await loadMainnet();
       const { deployment, multisig, guardian, council, start } = scene;
       const { accessManager: manager, validatorRegistry } = deployment;
       await expect(manager.connect(council).revokeGuardian(validatorRegistry!)).to.be.revertedWithCustomError(

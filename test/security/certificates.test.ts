@@ -7,7 +7,7 @@ import { STATUS } from "../support/contracts/validators";
 import { player } from "../support/layer2/ledger";
 import { Layer2, commitmentOf, type PostedBatch } from "../support/layer2/rollup";
 import { rootOfPath } from "../support/layer2/vault";
-import { deployMainnet, fundedAccount } from "../support/scenes/mainnet";
+import { fundedAccount, loadMainnet } from "../support/scenes/mainnet";
 import { bondedLayer2 } from "../tasks/layer2/postedLayer2";
 import { run } from "../tasks/support";
 
@@ -23,7 +23,7 @@ const FORGED_EXIT: Leaf = {
  * validators certify only the last of them. A challenger then proves batch 2 invalid.
  */
 async function certifiedForgery() {
-  const mainnet = await deployMainnet();
+  const mainnet = await loadMainnet();
   const { rollup } = mainnet.deployment.rollup!;
   const layer2 = await bondedLayer2(mainnet, await fundedAccount("sequencer"));
   const { ledger } = layer2;

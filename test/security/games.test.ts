@@ -1,10 +1,10 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { deployMainnet, executeDelayed, fundedAccount } from "../support/scenes/mainnet";
+import { executeDelayed, fundedAccount, loadMainnet } from "../support/scenes/mainnet";
 
 /** A studio has registered a game, and the guardian has retired it. */
 async function retiredByGuardian() {
-  const mainnet = await deployMainnet();
+  const mainnet = await loadMainnet();
   const [registry, studio] = [mainnet.deployment.games!.registry, await fundedAccount("studio")];
   await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0);
   const gameId = await registry.gameCount();

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { loadFixture, reset, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MaxUint256, parseEther, type BaseContract } from "ethers";
 import { ethers } from "hardhat";
@@ -10,14 +10,14 @@ import { COS_SUPPLY } from "../../deploy/parameters/token";
 import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { verifyTokenPlan } from "../../deploy/verify/verifyTokenPlan";
 import { airdropFile, writeAirdropFile } from "../../protocol/token/airdropList";
-import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Call } from "../support/scenes/mainnet";
+import { executeDelayed, fundedAccount, giveCos, loadMainnet, type Call } from "../support/scenes/mainnet";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { differences, errorMessageOf, run } from "../tasks/support";
 
 const million = (count: number): bigint => parseEther(`${count}`) * 1_000_000n;
 
 async function deployed() {
-  const mainnet = await deployMainnet();
+  const mainnet = await loadMainnet();
   const { token, nodeStaking, cosStaking, parameters } = mainnet.deployment;
   const [thief, start] = [await fundedAccount("thief"), BigInt(mainnet.start)];
   const pools = { nodeStaking: nodeStaking!, cosStaking: cosStaking! };
@@ -97,10 +97,6 @@ async function emptyEcosystemVault({ mainnet, cos, ecosystemVault, reserves, thi
 }
 
 describe("The token plan of the mainnet", () => {
-  // A deployment accepts no start after the year 2100, and tests move the clock by decades.
-  before(() => reset());
-  after(() => loadFixture(deployed));
-
   it("assigns the whole supply in the deployment, and passes verify:state [TOKEN-8]", async () => {
     const scene = await loadFixture(deployed);
     const { cos, reserves, vesting } = scene;

@@ -97,7 +97,7 @@ class Validators {
 async function deployFive(): Promise<Validators> {
   const listed = await Promise.all(range(0, LISTED).map(operatorOf));
   const GENESIS_OPERATORS = listed.map(({ address }) => address).join();
-  return new Validators(await deployMainnet({ GENESIS_OPERATORS, CORE_OPENS_AT: "0" }));
+  return new Validators(await deployMainnet({ GENESIS_OPERATORS, CORE_OPENS_AT: "0", APPS: "none" }));
 }
 
 /** All 23 genesis operators are members, the last two on standby. `needed` has the admission votes for each count. */

@@ -7,14 +7,7 @@ import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest, rotationDigest } from "../../protocol/crosschain/header";
 import { sortSigners, type QuorumProof } from "../../protocol/crosschain/quorum";
 import { DAY, HOUR, expectRevertsUntil, sendAt, timeOf } from "../support/boundary";
-import {
-  REMOTE_CHAIN,
-  RemoteChain,
-  onRemote,
-  sendBurst,
-  signBits,
-  signerWallets,
-} from "../support/contracts/crosschain";
+import { REMOTE_CHAIN, RemoteChain, onRemote, signBits, signerWallets } from "../support/contracts/crosschain";
 import { KIND } from "../support/contracts/staking";
 import {
   LANE,
@@ -39,7 +32,10 @@ const OUTSIDERS = signerWallets(7, "outsider");
 /** Mainnet with 21 genesis operators, of which five are validators. */
 async function fiveValidators() {
   const accounts = await Promise.all(Array.from({ length: 21 }, (_, index) => fundedAccount(`operator ${index}`)));
-  const mainnet = await deployMainnet({ GENESIS_OPERATORS: accounts.map(({ address }) => address).join() });
+  const mainnet = await deployMainnet({
+    GENESIS_OPERATORS: accounts.map(({ address }) => address).join(),
+    APPS: "none",
+  });
   const { gateway, validatorRegistry, slashing, nodeStaking, delegation, token } = mainnet.deployment;
   return {
     ...mainnet,
@@ -282,16 +278,6 @@ describe("Mainnet values: validators and the bridge", () => {
   });
 
   describe("lanes", () => {
-    it("accepts 2,048 unacknowledged messages and no more", async () => {
-      const scene = await loadFixture(fiveValidators);
-      const { gateway } = scene;
-      const free = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 0, perGas: 0, perByte: 0 }]);
-      await executeDelayed(scene, scene.multisig, [gateway, free]);
-      await sendBurst(gateway, 2_048);
-      const oneMore = gateway.sendMessage(onRemote(RECIPIENT), "0x", []);
-      await expect(oneMore).to.be.revertedWithCustomError(gateway, "LaneFull");
-    });
-
     it("stops messages at once when the guardian pauses it, but not the rotation of the signer set", async () => {
       const scene = await loadFixture(fiveValidators);
       const { gateway, guardian, publishedAt } = scene;

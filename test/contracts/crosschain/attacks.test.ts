@@ -6,7 +6,6 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
 import type { Gateway } from "../../../typechain-types";
-import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import {
   DAY,
   OVERLAP,
@@ -29,13 +28,14 @@ import {
   signerWallets,
   type ReceiverFixture,
 } from "../../support/contracts/crosschain";
-import { providerAt } from "../../support/localAccounts";
+import { createOtherChain } from "../../support/contracts/otherChain";
+import { scaled } from "../../support/operationCount";
 
 const PAYOUT = "0x000000000000000000000000000000000000dEaD";
 const LIVE_GAS = 16_777_216;
 
 async function two(): Promise<ReceiverFixture> {
-  const fixture = await deployGatewayWithReceiver();
+  const fixture = await load(deployGatewayWithReceiver);
   for (let count = 0; count < 2; count++) fixture.remote.send({ recipient: fixture.recipient });
   return fixture;
 }
@@ -329,36 +329,26 @@ describe("Known attacks on the message protocol", () => {
     });
 
     it("refuses every signature of before a fork that changes the chain id", async () => {
-      const network = { allowUnlimitedContractSize: true };
-      const [node, forkNode] = await Promise.all([
-        startHardhatNode({ chainId: 31_337, network }),
-        startHardhatNode({ chainId: 31_338, network }),
-      ]);
-      const [before, after] = [providerAt(node.url, node.chainId), providerAt(forkNode.url, forkNode.chainId)];
-      try {
-        const fixture = await deployGatewayFrom(await before.getSigner());
-        const { gateway, remote, wallets, target } = fixture;
-        remote.send({ recipient: PAYOUT });
-        const header = remote.header();
-        const packed = encodeDelivery(remote.delivery(wallets, { header }));
-        await gateway.deliver.staticCall(packed);
-        expect(await gateway.headerDigest(header)).to.equal(headerDigest(header, target));
+      const before = await createOtherChain(31_337);
+      const after = await createOtherChain(31_338);
+      const fixture = await deployGatewayFrom(await before.getSigner());
+      const { gateway, remote, wallets, target } = fixture;
+      remote.send({ recipient: PAYOUT });
+      const header = remote.header();
+      const packed = encodeDelivery(remote.delivery(wallets, { header }));
+      await gateway.deliver.staticCall(packed);
+      expect(await gateway.headerDigest(header)).to.equal(headerDigest(header, target));
 
-        // A fork keeps the gateway's address, storage and code. The code contains the chain id of the deployment.
-        expect((await deployGatewayFrom(await after.getSigner())).target.gateway).to.equal(target.gateway);
-        await forkNode.rpc("hardhat_setCode", [target.gateway, await before.getCode(target.gateway)]);
-        const forked = gateway.connect(await after.getSigner());
-        const fork = { ...target, chainId: 31_338n };
-        expect(await forked.headerDigest(header)).to.equal(headerDigest(header, fork));
-        await expect(forked.deliver.staticCall(packed)).to.be.revertedWithCustomError(gateway, "InvalidSignature");
-        const proof = signBits(wallets, 0b111n, headerDigest(header, fork));
-        await forked.deliver.staticCall(encodeDelivery({ ...remote.delivery(wallets, { header }), ...proof }));
-        expect(await forked.statusOf(sendIdOf(target, 1n))).to.equal(0n);
-      } finally {
-        before.destroy();
-        after.destroy();
-        await Promise.all([node.stop(), forkNode.stop()]);
-      }
+      // A fork keeps the gateway's address, storage and code. The code contains the chain id of the deployment.
+      expect((await deployGatewayFrom(await after.getSigner())).target.gateway).to.equal(target.gateway);
+      await after.send("hardhat_setCode", [target.gateway, await before.getCode(target.gateway)]);
+      const forked = gateway.connect(await after.getSigner());
+      const fork = { ...target, chainId: 31_338n };
+      expect(await forked.headerDigest(header)).to.equal(headerDigest(header, fork));
+      await expect(forked.deliver.staticCall(packed)).to.be.revertedWithCustomError(gateway, "InvalidSignature");
+      const proof = signBits(wallets, 0b111n, headerDigest(header, fork));
+      await forked.deliver.staticCall(encodeDelivery({ ...remote.delivery(wallets, { header }), ...proof }));
+      expect(await forked.statusOf(sendIdOf(target, 1n))).to.equal(0n);
     });
   });
 
@@ -547,7 +537,7 @@ describe("Known attacks on the message protocol", () => {
         }
         return executed;
       };
-      for (let gasLimit = 60_000; gasLimit <= 2_200_000; gasLimit += 21_111) await attempt(gasLimit);
+      for (let gasLimit = 60_000; gasLimit <= 2_200_000; gasLimit += scaled(105_555, 21_111)) await attempt(gasLimit);
       // Then one by one around the lowest gas at which it succeeds.
       let [low, high] = [60_000, 2_200_000];
       while (high - low > 1) {

@@ -21,7 +21,7 @@ const PAYOUT = "0x000000000000000000000000000000000000dEaD";
 
 /** Three messages to the receiver that all succeed. */
 async function three(): Promise<ReceiverFixture> {
-  const fixture = await deployGatewayWithReceiver();
+  const fixture = await load(deployGatewayWithReceiver);
   for (const payload of ["0x", "0x0011", "0x002233"]) fixture.remote.send({ recipient: fixture.recipient, payload });
   return fixture;
 }

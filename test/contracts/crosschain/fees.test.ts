@@ -30,7 +30,7 @@ const feeOf = (bytes: bigint, gas = 200_000n, fees = FEES): bigint =>
 const payloadOf = (bytes: number): string => hexlify(new Uint8Array(bytes).fill(1));
 
 async function deployPaid(): Promise<GatewayFixture> {
-  const fixture = await deployGateway();
+  const fixture = await load(deployGateway);
   await fixture.gateway.setFees(REMOTE_CHAIN, FEES);
   return fixture;
 }
@@ -277,7 +277,7 @@ describe("Fees", () => {
 
   describe("withdraw", () => {
     const earn = async () => {
-      const fixture = await deployPaid();
+      const fixture = await load(deployPaid);
       const { gateway, remote } = fixture;
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       const operator = await deploy<OperatorMock>("OperatorMock");

@@ -1,8 +1,7 @@
-import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/hardhat-ethers-provider";
+import type { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/hardhat-ethers-provider";
 import { expect } from "chai";
 import { ZeroAddress, concat, dataSlice, id, toBeHex, type Signer, type Wallet } from "ethers";
-import hre, { ethers } from "hardhat";
-import { createProvider } from "hardhat/internal/core/providers/construction";
+import { ethers } from "hardhat";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import {
   DEFAULT_GAS_LIMIT,
@@ -10,7 +9,7 @@ import {
   interoperableAddress,
   parseInteroperableAddress,
 } from "../../../protocol/crosschain/message";
-import type { Gateway, QSC } from "../../../typechain-types";
+import type { AccessManager, Gateway, QSC } from "../../../typechain-types";
 import type {} from "../../../typechain-types/hardhat";
 import {
   DAY,
@@ -19,8 +18,10 @@ import {
   OVERLAP,
   ROTATION_DELAY,
   RemoteChain,
+  deploy,
   signerWallets,
 } from "../../support/contracts/crosschain";
+import { createOtherChain } from "../../support/contracts/otherChain";
 
 const OTHER_CHAIN = 56n;
 const SUPPLY = 1_000n;
@@ -39,23 +40,13 @@ async function on(end: End, account: { getAddress(): Promise<string> }): Promise
   return interoperableAddress(end.chainId, await account.getAddress());
 }
 
-/** A second chain in this process, with its own state, accounts and chain id. */
-async function otherChain(): Promise<HardhatEthersProvider> {
-  // Other tests may have moved this chain's clock: both chains start at the same time.
-  const now = (await ethers.provider.getBlock("latest"))!.timestamp;
-  const initialDate = new Date(now * 1_000).toISOString();
-  const hardhat = { ...hre.config.networks.hardhat, chainId: Number(OTHER_CHAIN), initialDate };
-  const config = { ...hre.config, networks: { ...hre.config.networks, hardhat } };
-  return new HardhatEthersProvider(await createProvider(config, "hardhat", hre.artifacts), "hardhat");
-}
-
 async function deployEnd(admin: Signer, user: Signer, wallets: readonly Wallet[]): Promise<End> {
   const provider = admin.provider!;
-  const manager = await ethers.deployContract("AccessManager", [await admin.getAddress()], admin);
+  const manager = await deploy<AccessManager>("AccessManager", [await admin.getAddress()], admin);
   const now = BigInt((await provider.getBlock("latest"))!.timestamp);
   const genesis = { epoch: 1n, validUntil: now + 6n * DAY, signers: wallets.map(({ address }) => address) };
   const parameters = [manager, MIN_SIGNERS, ROTATION_DELAY, OVERLAP, genesis];
-  const gateway = await ethers.deployContract("Gateway", parameters, admin);
+  const gateway = await deploy<Gateway>("Gateway", parameters, admin);
   return { chainId: (await provider.getNetwork()).chainId, admin, user, gateway };
 }
 
@@ -123,7 +114,7 @@ interface Chains {
 async function connect(): Promise<Chains> {
   const wallets = signerWallets(4);
   const [hereAdmin, hereUser] = await ethers.getSigners();
-  const provider = await otherChain();
+  const provider = await createOtherChain(OTHER_CHAIN);
   const here = await deployEnd(hereAdmin!, hereUser!, wallets);
   const there = await deployEnd(await provider.getSigner(0), await provider.getSigner(1), wallets);
   await here.gateway.addLane(there.chainId, there.gateway, LIMITS);

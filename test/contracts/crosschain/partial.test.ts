@@ -13,13 +13,14 @@ import {
   sendIdOf,
   type ReceiverFixture,
 } from "../../support/contracts/crosschain";
+import { scaled } from "../../support/operationCount";
 
 const FIRST_PAYOUT = "0x00000000000000000000000000000000000000A1";
 const PAYOUT = "0x000000000000000000000000000000000000dEaD";
 
 /** Ten received messages, of which the third and the eighth fail; ten sent ones, with four records of their results. */
 async function ten(): Promise<ReceiverFixture> {
-  const fixture = await deployGatewayWithReceiver();
+  const fixture = await load(deployGatewayWithReceiver);
   const { gateway, remote, recipient } = fixture;
   for (let seq = 1; seq <= 10; seq++) {
     remote.send({ recipient, payload: seq % 5 === 3 ? PAYLOAD.revert : "0x" });
@@ -242,7 +243,7 @@ describe("A delivery of which somebody delivered a part", () => {
         const executed = remote.messages.slice(0, inSeq).filter(({ payload }) => payload === "0x");
         expect(await receiver.received()).to.deep.equal(executed.map(({ seq }) => remote.receiveId(seq)));
       }),
-      { numRuns: 60, seed: 7_786 },
+      { numRuns: scaled(15, 60), seed: 7_786 },
     );
   });
 });

@@ -7,7 +7,6 @@ import { headerDigest, rotationDigest, type Rotation } from "../../../protocol/c
 import { QUORUM_SLOT, readElectedEpoch } from "../../../protocol/crosschain/laneStorage";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import type { Gateway } from "../../../typechain-types";
-import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import {
   DAY,
   MIN_SIGNERS,
@@ -23,6 +22,7 @@ import {
   signerWallets,
   type GatewayFixture,
 } from "../../support/contracts/crosschain";
+import { createOtherChain } from "../../support/contracts/otherChain";
 
 /** Bytes of a packed delivery before its signatures. */
 const DELIVERY_HEAD_BYTES = 163;
@@ -44,7 +44,7 @@ async function nextRotation(
 
 /** A message that a quorum of four can deliver, after the rotation delay has passed. */
 async function ready(): Promise<GatewayFixture> {
-  const fixture = await deployGatewayWithReceiver();
+  const fixture = await load(deployGatewayWithReceiver);
   fixture.remote.send({ recipient: fixture.recipient });
   await time.increase(ROTATION_DELAY);
   return fixture;
@@ -180,40 +180,29 @@ describe("Quorum", () => {
     it("takes a set of one on a local chain, and on no other fewer than four", async () => {
       const local = await genesisWith({ minSigners: 1, signers: addresses(signerWallets(1)) });
       expect(await local.MIN_SIGNERS()).to.equal(1n);
-      const network = { allowUnlimitedContractSize: true };
-      const [node, away] = await Promise.all([
-        startHardhatNode({ chainId: 97, network }),
-        startHardhatNode({ chainId: 31_338, network }),
-      ]);
-      try {
-        const provider = new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1 });
-        // Its first block has the current time.
-        await node.rpc("evm_mine");
-        const owner = await provider.getSigner();
-        const genesis = await nextRotation(1n, signerWallets(4), {
-          validUntil: BigInt((await provider.getBlock("latest"))!.timestamp) + DAY,
-        });
-        const factory = await ethers.getContractFactory("Gateway", owner);
-        const parameters = (min: number): [string, number, bigint, bigint, typeof genesis] => [
-          owner.address,
-          min,
-          ROTATION_DELAY,
-          OVERLAP,
-          genesis,
-        ];
-        for (const min of [0, 1, 3]) {
-          const { data } = await factory.getDeployTransaction(...parameters(min));
-          await expect(provider.call({ from: owner.address, data }))
-            .to.be.revertedWithCustomError(local, "MinSignersTooFew")
-            .withArgs(min, 4);
-        }
-        const { data } = await factory.getDeployTransaction(...parameters(4));
-        expect(await provider.call({ from: owner.address, data })).to.have.length.greaterThan(2);
-        await away.rpc("eth_call", [await factory.getDeployTransaction(...parameters(1)), "latest"]);
-        provider.destroy();
-      } finally {
-        await Promise.all([node.stop(), away.stop()]);
+      const provider = await createOtherChain(97);
+      const owner = await provider.getSigner();
+      const genesis = await nextRotation(1n, signerWallets(4), {
+        validUntil: BigInt((await provider.getBlock("latest"))!.timestamp) + DAY,
+      });
+      const factory = await ethers.getContractFactory("Gateway", owner);
+      const parameters = (min: number): [string, number, bigint, bigint, typeof genesis] => [
+        owner.address,
+        min,
+        ROTATION_DELAY,
+        OVERLAP,
+        genesis,
+      ];
+      for (const min of [0, 1, 3]) {
+        const { data } = await factory.getDeployTransaction(...parameters(min));
+        await expect(provider.call({ from: owner.address, data }))
+          .to.be.revertedWithCustomError(local, "MinSignersTooFew")
+          .withArgs(min, 4);
       }
+      const { data } = await factory.getDeployTransaction(...parameters(4));
+      expect(await provider.call({ from: owner.address, data })).to.have.length.greaterThan(2);
+      const away = await createOtherChain(31_338);
+      await away.call(await factory.getDeployTransaction(...parameters(1)));
     });
 
     it("starts without any epoch where the genesis is 0, which no signature can pass", async () => {

@@ -17,7 +17,7 @@ interface FailedFixture extends ReceiverFixture {
 }
 
 async function failed(): Promise<FailedFixture> {
-  const fixture = await deployGatewayWithReceiver();
+  const fixture = await load(deployGatewayWithReceiver);
   const { gateway, remote, wallets, recipient } = fixture;
   const deadline = BigInt(await time.latest()) + 1_000n;
   remote.send({ recipient, payload: PAYLOAD.revert });

@@ -44,7 +44,7 @@ async function send(
 }
 
 async function full(): Promise<GatewayFixture> {
-  const fixture = await deployGateway();
+  const fixture = await load(deployGateway);
   await sendBurst(fixture.gateway, 2_047);
   return fixture;
 }

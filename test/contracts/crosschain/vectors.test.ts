@@ -19,6 +19,7 @@ import {
 } from "../../../protocol/crosschain/message";
 import type { CrosschainVectorsMock } from "../../../typechain-types";
 import { deploy, signDigest, signerWallets } from "../../support/contracts/crosschain";
+import { scaled } from "../../support/operationCount";
 
 const FILE = join(__dirname, "../../vectors/qcp.json");
 const SEED = 20_250_611;
@@ -292,7 +293,7 @@ describe("QCP vectors", () => {
 
 describe("Assembly of the crosschain libraries", () => {
   let mock: CrosschainVectorsMock;
-  const options = { seed: SEED, numRuns: 60 };
+  const options = { seed: SEED, numRuns: scaled(20, 60) };
 
   before(async () => {
     mock = await deploy<CrosschainVectorsMock>("CrosschainVectorsMock");
@@ -325,7 +326,7 @@ describe("Assembly of the crosschain libraries", () => {
       fc.asyncProperty(fc.oneof(good, broken, random, length, atBound), async ({ digest, signature }) => {
         expect(await mock.recover(digest, signature)).to.equal(await mock.recoverPlain(digest, signature));
       }),
-      { ...options, numRuns: 150 },
+      { ...options, numRuns: scaled(60, 150) },
     );
   });
 
@@ -353,7 +354,7 @@ describe("Assembly of the crosschain libraries", () => {
         const given = [pointer, bits, digest, concat(signatures)] as const;
         expect(await mock.checkSignatures(...given)).to.deep.equal(await mock.checkSignaturesPlain(...given));
       }),
-      { ...options, numRuns: 200 },
+      { ...options, numRuns: scaled(80, 200) },
     );
   });
 
@@ -457,7 +458,7 @@ describe("Assembly of the crosschain libraries", () => {
   it("stores a signer set whole or not at all, whatever gas it is given", async () => {
     const signers = signerWallets(21, "gas").map((wallet) => wallet.address);
     const outcomes = { stored: 0, failed: 0 };
-    for (let gasLimit = 60_000; gasLimit <= 600_000; gasLimit += 4_000) {
+    for (let gasLimit = 60_000; gasLimit <= 600_000; gasLimit += scaled(12_000, 4_000)) {
       try {
         await mock.storeSigners.staticCall(signers, { gasLimit });
         outcomes.stored++;

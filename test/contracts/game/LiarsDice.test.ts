@@ -16,6 +16,7 @@ import { GameErrors__factory, type GameCallMock, type LiarsDice } from "../../..
 import { Random } from "../../support/random";
 import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { scaled } from "../../support/operationCount";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
 type Phase = "commit" | "mix" | "bid" | "show" | "over";
@@ -488,12 +489,12 @@ describe("LiarsDice", () => {
     }
   });
 
-  it("agrees with the model in 800 random moves, lawful and not", async () => {
+  it("agrees with the model in random moves, lawful and not", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const seen = { commit: 0, mix: 0, bid: 0, doubt: 0, show: 0, rejected: 0, late: 0, ended: 0 };
     let model = new Model(6, 2);
-    for (let step = 0; step < 800; ++step) {
+    for (let step = 0; step < scaled(350, 800); ++step) {
       if (model.phase === "over") {
         ++seen.ended;
         model = new Model(2 + random.below(5), 1 + random.below(3));

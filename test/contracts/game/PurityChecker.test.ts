@@ -7,6 +7,7 @@ import { inspectCode, type Purity } from "../../../protocol/game/purity";
 import type { PurityCheckerMock } from "../../../typechain-types";
 import vectors from "../../vectors/purity.json";
 import { PurityChecker__factory } from "../../../typechain-types";
+import { scaled } from "../../support/operationCount";
 
 const ERRORS = new Interface(PurityChecker__factory.abi);
 const MAX_CODE_BYTES = 24_576;
@@ -86,12 +87,13 @@ describe("PurityChecker", () => {
     });
   }
 
-  it("agrees with its plain twin and with TypeScript on 300 random codes", async () => {
+  it("agrees with its plain twin and with TypeScript on random codes", async () => {
     const { checker } = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const admitted = [...ADMITTED];
     const seen = { pure: 0, impure: 0 };
-    for (let run = 0; run < 300; ++run) {
+    const runs = scaled(90, 300);
+    for (let run = 0; run < runs; ++run) {
       const code = Array.from({ length: 1 + random.below(150) }, () =>
         random.below(20) === 0 ? random.below(256) : random.pick(admitted),
       );
@@ -99,8 +101,8 @@ describe("PurityChecker", () => {
       if (purity.kind !== "empty") ++seen[purity.kind];
       await expectResult(checker, hexlify(Uint8Array.from(code)), purity, `run ${run}`);
     }
-    expect(seen.pure).to.be.greaterThan(50);
-    expect(seen.impure).to.be.greaterThan(50);
+    expect(seen.pure).to.be.greaterThan(runs / 6);
+    expect(seen.impure).to.be.greaterThan(runs / 6);
   });
 
   describe("copyOf", () => {

@@ -9,6 +9,7 @@ import { testRules, type TestRules } from "../../../sdk/rules/testRules";
 import type { Putt } from "../../../typechain-types";
 import { bestShot } from "../../support/games/puttPlayer";
 import { Random } from "../../support/random";
+import { scaled } from "../../support/operationCount";
 
 const UP = -Math.PI / 2;
 const MAX_MOVES = PUTT.holes * (PUTT.maxStrokes + 1);
@@ -103,7 +104,7 @@ describe("Putt", () => {
   it("keeps the ball on the course and out of walls, within its gas [gas]", async () => {
     const [random, heaviest] = [new Random(64), { used: 0n }];
     await rules.play(getBytes(stateOf({})), 0n, shotOf(-2.1, 1), heaviest);
-    for (let seed = 0; seed < 10; seed++) {
+    for (let seed = 0; seed < scaled(3, 10); seed++) {
       let state = await rules.start(Uint8Array.of(seed), 1n);
       for (let moves = 1; !(await rules.outcome(state, 1n)).over; moves++) {
         const [{ phase }, meter] = [readPutt(state), { used: 0n }];

@@ -4,6 +4,7 @@ import { MaxUint256, ZeroHash, concat, dataSlice, hexlify, keccak256, toBeHex } 
 import { ethers } from "hardhat";
 import { GameErrors__factory, type RockPaperScissors } from "../../../typechain-types";
 import { Random } from "../../support/random";
+import { scaled } from "../../support/operationCount";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
 const [ROCK, PAPER, SCISSORS] = [1, 2, 3] as const;
@@ -311,13 +312,13 @@ describe("RockPaperScissors", () => {
     }
   });
 
-  it("agrees with the model in 500 random moves, lawful and not", async () => {
+  it("agrees with the model in random moves, lawful and not", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const seen = { accepted: 0, rejected: 0, ended: 0, late: 0 };
     let model = fresh(3);
     let secrets: { choice: number; salt: string }[] = [];
-    for (let step = 0; step < 500; ++step) {
+    for (let step = 0; step < scaled(200, 500); ++step) {
       if (isOver(model)) {
         ++seen.ended;
         model = fresh(1 + random.below(7));

@@ -3,8 +3,8 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { OperatorMock, Rollup } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
-import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import { DAY, IDLE, Layer2, PARAMS, claimOn, commit, loadPlayed } from "../../support/layer2/rollup";
+import { createOtherChain } from "../../support/contracts/otherChain";
 
 describe("bonds of posters", () => {
   it("are exactly the bond, and paid once", async () => {
@@ -126,29 +126,20 @@ describe("bonds of posters", () => {
     await expect(making({ openSeconds: 0n }))
       .to.be.revertedWithCustomError(rollup, "WindowTooShort")
       .withArgs(0, 1);
-    const network = { allowUnlimitedContractSize: true };
-    const [node, away] = await Promise.all([
-      startHardhatNode({ chainId: 97, network }),
-      startHardhatNode({ chainId: 31_338, network }),
-    ]);
-    try {
-      const provider = new ethers.JsonRpcProvider(node.url, 97, { staticNetwork: true, batchMaxCount: 1 });
-      const factory = await ethers.getContractFactory("Rollup");
-      const dataOf = async (challengeSeconds: bigint) =>
-        (
-          await factory.getDeployTransaction(...(parts as [string, string, string, string, string]), {
-            ...PARAMS,
-            challengeSeconds,
-          })
-        ).data;
-      await expect(provider.call({ data: await dataOf(DAY - 1n) }))
-        .to.be.revertedWithCustomError(rollup, "WindowTooShort")
-        .withArgs(DAY - 1n, DAY);
-      expect(await provider.call({ data: await dataOf(DAY) })).to.have.length.greaterThan(2);
-      expect(await away.rpc("eth_call", [{ data: await dataOf(1n) }, "latest"])).to.have.length.greaterThan(2);
-      provider.destroy();
-    } finally {
-      await Promise.all([node.stop(), away.stop()]);
-    }
+    const provider = await createOtherChain(97);
+    const factory = await ethers.getContractFactory("Rollup");
+    const dataOf = async (challengeSeconds: bigint) =>
+      (
+        await factory.getDeployTransaction(...(parts as [string, string, string, string, string]), {
+          ...PARAMS,
+          challengeSeconds,
+        })
+      ).data;
+    await expect(provider.call({ data: await dataOf(DAY - 1n) }))
+      .to.be.revertedWithCustomError(rollup, "WindowTooShort")
+      .withArgs(DAY - 1n, DAY);
+    expect(await provider.call({ data: await dataOf(DAY) })).to.have.length.greaterThan(2);
+    const away = await createOtherChain(31_338);
+    expect(await away.call({ data: await dataOf(1n) })).to.have.length.greaterThan(2);
   });
 });

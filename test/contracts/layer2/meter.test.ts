@@ -17,6 +17,7 @@ import {
 import { deployVerifier, verifierCall } from "../../support/layer2/verifierCall";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
+import { scaled } from "../../support/operationCount";
 
 /** Gas of a proof in one transaction: the rest is for the contract that calls the verifier. */
 const MAX_GAS = 9_500_000;
@@ -37,8 +38,8 @@ async function deployHeavyRules() {
   }
   const verifier = await deployVerifier();
 
-  /** Executes a segment in a transaction, and returns its cost. The verifier's result must equal TypeScript's. */
-  const costOf = async (segment: HeavySegment): Promise<{ readonly gas: number; readonly bytes: number }> => {
+  /** Executes a segment in a call, and returns the calldata. The verifier's result must equal TypeScript's. */
+  const verify = async (segment: HeavySegment): Promise<string> => {
     const call = verifierCall(segment.before, segment.context, segment.body, segment.witness);
     const [after, results] = await verifier.execute(...call);
     expect(results.map(Number)).to.deep.equal([...segment.result.entries, ...segment.result.transactions]);
@@ -47,12 +48,17 @@ async function deployHeavyRules() {
       segment.after.nextLeaf,
       segment.after.queue,
     ]);
-    const data = verifier.interface.encodeFunctionData("execute", call);
+    return verifier.interface.encodeFunctionData("execute", call);
+  };
+
+  /** Verifies a segment, and returns its cost in a transaction. */
+  const costOf = async (segment: HeavySegment): Promise<{ readonly gas: number; readonly bytes: number }> => {
+    const data = await verify(segment);
     const sent = await sender!.sendTransaction({ to: verifier, data, gasLimit: MAX_GAS });
     const receipt = await sent.wait();
     return { gas: Number(receipt!.gasUsed), bytes: dataLength(data) };
   };
-  return { costOf, nothing: await costOf(heavySegment([])) };
+  return { verify, costOf, nothing: await costOf(heavySegment([])) };
 }
 
 describe("the meter of the ledger [gas]", () => {
@@ -69,7 +75,7 @@ describe("the meter of the ledger [gas]", () => {
   });
 
   it("charges each kind at least its bytes where it is refused for naming the longest leaves", async () => {
-    const { costOf, nothing } = await loadFixture(deployHeavyRules);
+    const { verify, nothing } = await loadFixture(deployHeavyRules);
     const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
     for (const part of PLAIN_ENTRIES) cases.push([part, ["leaf"]]);
     for (const kind of TRANSACTION_KINDS) {
@@ -80,7 +86,7 @@ describe("the meter of the ledger [gas]", () => {
         cases.push([`Forced${kind}`, long]);
     }
     for (const [part, long] of cases) {
-      const { bytes } = await costOf(heavySegment([part], 1, undefined, undefined, long));
+      const bytes = dataLength(await verify(heavySegment([part], 1, undefined, undefined, long)));
       expect(meterOfPart(part), `${part}: ${long.join()}`).to.be.at.least(BYTE * (bytes - nothing.bytes));
     }
   });
@@ -102,7 +108,6 @@ describe("the meter of the ledger [gas]", () => {
       fill("SessionMove", "GrantKey"),
       fill("ForcedSessionJoin", "CollectFees"),
       fill("SessionSettle", "OpenBalance"),
-      fill("ForcedSessionMove"),
       fill("ForcedSessionLeave"),
       fill("ForcedGiveSeat", "SessionLeave"),
       fill("ItemBuy", "ItemBurn"),
@@ -116,8 +121,10 @@ describe("the meter of the ledger [gas]", () => {
         filled(fill("SessionTimeout").slice(0, ends), "SessionJoin", "SessionLeave", "CollectFees"),
       ),
     ];
-    const rejected = (["ForcedTransfer", "ForcedItemOffer"] as const).map((part) => fill(part));
-    for (const parts of [...segments, ...rejected]) {
+    const mostGas = fill("ForcedSessionMove");
+    const mostBytes = fill("ForcedItemOffer");
+    const rejected = [fill("ForcedTransfer"), mostBytes];
+    for (const parts of scaled([mostGas, mostBytes], [mostGas, ...segments, ...rejected])) {
       const long = rejected.includes(parts) ? ["from", "to", "item", "receive", "market"] : [];
       const segment = heavySegment(parts, 1, undefined, undefined, long);
       expect(segment.meter, parts.join()).to.be.at.most(SEGMENT_METER);

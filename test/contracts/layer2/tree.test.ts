@@ -5,6 +5,7 @@ import { ethers } from "hardhat";
 import { LedgerTree, rootOf } from "../../../protocol/layer2/ledger/tree";
 import { crypto } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
+import { scaled } from "../../support/operationCount";
 
 async function deployTree() {
   return ethers.deployContract("LedgerTreeMock");
@@ -32,7 +33,7 @@ describe("LedgerTree in Solidity", () => {
     it("finds the roots that its plain twin and TypeScript find, for less than half of the plain one's gas", async () => {
       const mock = await loadFixture(deployTree);
       const random = new Random(7);
-      for (let round = 0; round < 60; round++) {
+      for (let round = 0; round < scaled(15, 60); round++) {
         const { root, indices, older, newer, siblings } = sample(random);
         const changed = rootOf(crypto.keccak256, indices, newer, siblings) as Uint8Array;
         for (const [hashes, expected] of [

@@ -26,7 +26,7 @@ function payloadOf(from: string, to: string, amount: bigint): string {
 
 /** A bridge on which alice locked 400, which bob has on the remote chain. */
 async function bridged(): Promise<Bridge<COSToken>> {
-  const bridge = await deployCOSBridge();
+  const bridge = await loadFixture(deployCOSBridge);
   const { lockbox, homeGateway, remoteGateway, alice, bob } = bridge;
   const sendId = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 400n));
   await homeGateway.deliver(sendId, remoteGateway);
@@ -127,7 +127,7 @@ describe("Lockbox", function () {
 
   describe("qcpExchangeWithPermit", function () {
     async function permitted() {
-      const bridge = await deployCOSBridge();
+      const bridge = await loadFixture(deployCOSBridge);
       const { token, lockbox, alice } = bridge;
       await token.connect(alice).approve(lockbox, 0n);
       return { ...bridge, permit: await signPermit(token, alice, lockbox, 30n) };

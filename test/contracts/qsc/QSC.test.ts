@@ -25,7 +25,7 @@ import {
 const MAX_SUPPLY = 2n ** 208n - 1n;
 
 async function subject(): Promise<ERC20Subject> {
-  const { home, alice, bob, carol } = await deployEnds();
+  const { home, alice, bob, carol } = await loadFixture(deployEnds);
   return {
     address: await home.getAddress(),
     holder: alice,

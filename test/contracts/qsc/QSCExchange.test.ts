@@ -189,7 +189,7 @@ describe("QSC exchange", function () {
 
   describe("receiveMessage", function () {
     async function asGateway() {
-      const ends = await deployEnds();
+      const ends = await loadFixture(deployEnds);
       const payload = payloadOf(ends.alice.address, ends.bob.address, 9n);
       const source = await ends.home.getAddress();
       const target = await ends.remote.getAddress();
@@ -289,7 +289,7 @@ describe("QSC exchange", function () {
 
   describe("qcpReclaim", function () {
     async function exchanged() {
-      const ends = await deployEnds();
+      const ends = await loadFixture(deployEnds);
       const exchange = ends.home.connect(ends.alice).qcpExchange(at(REMOTE, ends.bob), 30n);
       return { ...ends, sendId: await sendIdOf(ends.home, exchange) };
     }

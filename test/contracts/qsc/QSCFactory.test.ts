@@ -27,7 +27,7 @@ async function deployFactory() {
 }
 
 async function deployCertified() {
-  const fixture = await deployFactory();
+  const fixture = await loadFixture(deployFactory);
   await fixture.factory.connect(fixture.certifier).certify(fixture.alice, fixture.validUntil, SUBJECT);
   return { ...fixture, issuer: fixture.alice, asIssuer: fixture.factory.connect(fixture.alice) };
 }

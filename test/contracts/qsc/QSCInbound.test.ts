@@ -13,7 +13,7 @@ import {
   sendIdOf,
   type Ends,
 } from "../../support/contracts/qsc";
-import { operationCount } from "../../support/operationCount";
+import { scaled } from "../../support/operationCount";
 
 const MAX_CAPACITY = 2n ** 96n - 1n;
 const MAX_WINDOW = 2n ** 24n - 1n;
@@ -28,7 +28,7 @@ interface Inbound {
 
 /** Ends with a limit of the home chain's releases at the remote end, which already applies. */
 async function limited(): Promise<Ends> {
-  const ends = await deployEnds();
+  const ends = await loadFixture(deployEnds);
   await ends.remote.connect(ends.linker).setInboundLimit(HOME, { capacity: CAPACITY, window: WINDOW });
   return ends;
 }
@@ -334,11 +334,11 @@ class Model {
 }
 
 describe("QSC inbound limit against a model", function () {
-  const OPERATIONS = operationCount(2_000);
+  const OPERATIONS = scaled(150, 2_000);
   const SEED = 9_652;
 
   it(`agrees after each of ${OPERATIONS} operations of seed ${SEED} [QSC-8]`, async function () {
-    const ends = await limited();
+    const ends = await loadFixture(limited);
     const { remote, linker, pauser, bob } = ends;
     const limit = { capacity: CAPACITY, window: WINDOW };
     const model = new Model(limit, undefined, await now());

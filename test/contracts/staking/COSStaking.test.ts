@@ -1,7 +1,7 @@
-import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
-import { ZeroAddress, parseEther, toBeHex } from "ethers";
+import { ZeroAddress, parseEther } from "ethers";
 import type { HostileERC20Mock } from "../../../typechain-types";
 import { signPermit } from "../../support/contracts/behaviors/erc2612";
 import { deploy } from "../../support/contracts/crosschain";
@@ -34,7 +34,7 @@ const TWO_YEARS = 4;
 
 /** A pool without pledges; 1 COS a second streams for 1,000 days. */
 async function funded(): Promise<COSFixture & { readonly start: bigint }> {
-  const fixture = await deployCOSPool();
+  const fixture = await loadFixture(deployCOSPool);
   const start = (await now()) + 10n;
   await at(start);
   await fund(fixture, fixture.pool, RATE * 1_000n * DAY, start + 1_000n * DAY);
@@ -43,7 +43,7 @@ async function funded(): Promise<COSFixture & { readonly start: bigint }> {
 
 /** A pledge of Alice for 90 days, since `from`. */
 async function pledged() {
-  const fixture = await funded();
+  const fixture = await loadFixture(funded);
   const position = await pledgeCOS(fixture.pool, fixture.alice, QUARTER, AMOUNT);
   const from = await now();
   return { ...fixture, position, from, end: from + 90n * DAY };
@@ -51,7 +51,7 @@ async function pledged() {
 
 /** An open-ended pledge of Alice, since `from`. */
 async function openEnded() {
-  const fixture = await funded();
+  const fixture = await loadFixture(funded);
   const position = await pledgeCOS(fixture.pool, fixture.alice, OPEN, AMOUNT);
   return { ...fixture, position, from: await now() };
 }
@@ -201,7 +201,7 @@ describe("COSStaking", () => {
 
   describe("pledgeWithPermit", () => {
     async function permitted() {
-      const fixture = await funded();
+      const fixture = await loadFixture(funded);
       const { pool, cos, alice } = fixture;
       await cos.connect(alice).approve(pool, 0n);
       return { ...fixture, permit: await signPermit(cos, alice, pool, AMOUNT) };
@@ -379,21 +379,6 @@ describe("COSStaking", () => {
       await pool.sync();
       expect((await pool.earningPeriodOf(1)).to).to.equal(await pool.endOf(1));
       expect(await pool.totalWeight()).to.equal((await pool.earningPeriodOf(2)).weight);
-    });
-
-    it("end a hundred of as many voters and weeks within a transaction of BSC", async () => {
-      const { pool, cos, vault } = await loadFixture(funded);
-      for (let index = 1; index <= 100; index++) {
-        const owner = await ethers.getImpersonatedSigner(toBeHex(0x1000 + index, 20));
-        await setBalance(owner.address, parseEther("1"));
-        await vault.transfer(cos, owner, MINIMUM);
-        await cos.connect(owner).approve(pool, MINIMUM);
-        await time.increase(7n * DAY);
-        await pool.connect(owner).pledge(TWO_YEARS, MINIMUM, 0);
-      }
-      await time.increase(LOCK);
-      expect((await (await pool.sync()).wait())!.gasUsed).to.be.at.most(16_777_216);
-      expect(await pool.totalWeight()).to.equal(0);
     });
 
     it("take the shorter term first where two end in one second", async () => {

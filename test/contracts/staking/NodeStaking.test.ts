@@ -3,7 +3,6 @@ import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther } from "ethers";
 import type { HostileERC20Mock, OperatorMock } from "../../../typechain-types";
-import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import { deploy } from "../../support/contracts/crosschain";
 import { bound, fillCellular, funded, pledged } from "./nodes";
 import { shouldBehaveLikeStakePool } from "./stakePool";
@@ -25,6 +24,7 @@ import {
   pledgeNode,
   stream,
 } from "../../support/contracts/staking";
+import { createOtherChain } from "../../support/contracts/otherChain";
 
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
@@ -89,21 +89,15 @@ describe("NodeStaking", () => {
     it("reverts for nodes without a price", () => rejected({ cellularPrice: 0n }, "InvalidPrice", [0]));
 
     it("takes only 1 and 100 BNB on chain 56", async () => {
-      const node = await startHardhatNode({ chainId: 56, network: { allowUnlimitedContractSize: true } });
-      const provider = new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1 });
-      try {
-        await node.rpc("hardhat_setCode", [NOBODY, "0x00"]);
-        const factory = await ethers.getContractFactory("NodeStaking");
-        const create = async (cellularPrice: bigint): Promise<string> =>
-          provider.call(await factory.getDeployTransaction(NOBODY, NOBODY, NOBODY, { ...USUAL, cellularPrice }));
-        for (const price of [PRICE[0] - 1n, PRICE[0] + 1n]) {
-          await expect(create(price)).to.be.revertedWithCustomError(factory, "InvalidPrice").withArgs(price);
-        }
-        expect(await create(PRICE[0])).to.not.equal("0x");
-      } finally {
-        provider.destroy();
-        await node.stop();
+      const provider = await createOtherChain(56);
+      await provider.send("hardhat_setCode", [NOBODY, "0x00"]);
+      const factory = await ethers.getContractFactory("NodeStaking");
+      const create = async (cellularPrice: bigint): Promise<string> =>
+        provider.call(await factory.getDeployTransaction(NOBODY, NOBODY, NOBODY, { ...USUAL, cellularPrice }));
+      for (const price of [PRICE[0] - 1n, PRICE[0] + 1n]) {
+        await expect(create(price)).to.be.revertedWithCustomError(factory, "InvalidPrice").withArgs(price);
       }
+      expect(await create(PRICE[0])).to.not.equal("0x");
     });
 
     it("takes other prices elsewhere, with the same weights and rewards", async () => {

@@ -35,7 +35,7 @@ async function usual({ developer }: RevenueFixture): Promise<Shares> {
 
 /** Alice has a position among the nodes, and `STREAM` of gold was credited in the first epoch. */
 async function withStream() {
-  const fixture = await deploySplitter();
+  const fixture = await loadFixture(deploySplitter);
   const position = await begin(fixture.nodes, fixture.alice);
   await credit(fixture, fixture.gold, STREAM);
   return { ...fixture, position };
@@ -43,7 +43,7 @@ async function withStream() {
 
 /** A contract that refuses or reacts to BNB; it is a developer with some to withdraw. */
 async function withContractDeveloper() {
-  const fixture = await deploySplitter();
+  const fixture = await loadFixture(deploySplitter);
   const account = await deploy<OperatorMock>("OperatorMock");
   await credit(fixture, BNB, 10_000n, { ...(await usual(fixture)), developer: await account.getAddress() });
   return { ...fixture, account };

@@ -41,13 +41,13 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
   /** A pool without pledges; 1 COS a second streams. */
   async function funded() {
-    const fixture = await subject.deploy();
+    const fixture = await loadFixture(deploy);
     return { ...fixture, start: await stream(fixture, fixture.pool) };
   }
 
   /** A pledge of Alice at `from`. */
   async function pledged() {
-    const fixture = await funded();
+    const fixture = await loadFixture(funded);
     const position = await pledge(fixture.pool, fixture.alice);
     const from = await now();
     return { ...fixture, position, from, end: from + LOCK };
@@ -201,15 +201,6 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         expect(pool.interface.parseError(await hostile.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       }
     });
-
-    it("reverts until the endings are walked, where more than a hundred wait", async () => {
-      const fixture = await deploy();
-      for (let index = 0; index < 101; index++) await pledge(fixture.pool, fixture.alice);
-      await time.increase(LOCK);
-      await expect(fund(fixture, fixture.pool, RATE * DAY, FOREVER))
-        .to.be.revertedWithCustomError(fixture.pool, "PokeFirst")
-        .withArgs(101, 100);
-    });
   });
 
   describe("the stream", () => {
@@ -281,7 +272,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
   describe("sync, poke", () => {
     async function hundred() {
-      const fixture = await deploy();
+      const fixture = await loadFixture(deploy);
       await stream(fixture, fixture.pool);
       const from = (await now()) + 10n;
       for (let index = 0n; index < 101n; index++) {
@@ -310,6 +301,14 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(emitted).to.equal((LOCK + 100n) * RATE);
       expect(sum).to.be.at.most(emitted);
       expect(sum).to.be.at.least(emitted - 202n);
+    });
+
+    it("reverts funding with PokeFirst if more than a hundred endings wait", async () => {
+      const fixture = await loadFixture(hundred);
+      await time.increase(LOCK);
+      await expect(fund(fixture, fixture.pool, RATE * DAY, FOREVER))
+        .to.be.revertedWithCustomError(fixture.pool, "PokeFirst")
+        .withArgs(101, 100);
     });
 
     it("holds no withdrawal while more than a hundred wait", async () => {
@@ -421,7 +420,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("does not walk once the position's turn has been", async () => {
-      const fixture = await deploy();
+      const fixture = await loadFixture(deploy);
       const { pool, alice, bob } = fixture;
       await stream(fixture, fixture.pool);
       await pledge(pool, alice);
@@ -440,7 +439,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     const CHEAP = { gasLimit: 100_000 };
 
     async function atWeek() {
-      const fixture = await deploy();
+      const fixture = await loadFixture(deploy);
       const week = (await now()) / WEEK + 1n;
       return { ...fixture, week, start: week * WEEK };
     }

@@ -26,7 +26,7 @@ async function deployUnfunded() {
 }
 
 async function deployRelease() {
-  const fixture = await deployUnfunded();
+  const fixture = await loadFixture(deployUnfunded);
   await fixture.vault.transfer(fixture.cos, fixture.schedule, BUDGET);
   return fixture;
 }

@@ -57,7 +57,7 @@ async function deploy(): Promise<AirdropFixture> {
 
 /** Round 0 is open, funded with the sum of the list; so is round 1, with the same list. */
 async function opened(): Promise<AirdropFixture> {
-  const fixture = await deploy();
+  const fixture = await loadFixture(deploy);
   const { airdrop, tree, start, end } = fixture;
   for (const length of [0n, DAY]) await airdrop.openRound(tree.root, tree.total, start, end + length);
   await time.increaseTo(start);
@@ -341,7 +341,7 @@ describe("MerkleAirdrop", function () {
 
   describe("claimFor", function () {
     async function signed() {
-      const fixture = await opened();
+      const fixture = await loadFixture(opened);
       const { amount, proof } = entry(fixture, ALICE);
       const value = { round: 0n, index: ALICE, account: fixture.alice.address, amount };
       return { ...fixture, amount, proof, value, signature: await sign(fixture.airdrop, fixture.alice, value) };

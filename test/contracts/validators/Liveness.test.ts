@@ -45,7 +45,7 @@ interface LivenessFixture extends RegistryFixture {
 }
 
 /** Epoch 1 of five members with equal bonds, at the start of a period; rewards stream for 365 periods from then on. */
-const deployLive = async (): Promise<LivenessFixture> => begin(await deployPublished());
+const deployLive = async (): Promise<LivenessFixture> => begin(await loadFixture(deployPublished));
 
 async function begin(fixture: RegistryFixture): Promise<LivenessFixture> {
   const { vault, cos, delegation, members } = fixture;
@@ -62,7 +62,7 @@ async function begin(fixture: RegistryFixture): Promise<LivenessFixture> {
 
 /** Like {@link deployLive}, with equal bonds of all 21 seated operators, and a member on standby. */
 async function deployContested(): Promise<LivenessFixture> {
-  const fixture = await deployFull();
+  const fixture = await loadFixture(deployFull);
   await admit(fixture, fixture.others[0]!);
   return begin(fixture);
 }

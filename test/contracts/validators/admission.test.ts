@@ -19,7 +19,7 @@ import {
 
 /** Five members, and one candidate. */
 async function deployCandidate(): Promise<RegistryFixture & { candidate: Member; expiresAt: bigint }> {
-  const fixture = await deployPublished();
+  const fixture = await loadFixture(deployPublished);
   const candidate = fixture.others[0]!;
   await register(fixture.registry, candidate);
   return { ...fixture, candidate, expiresAt: (await now()) + VOTING };
@@ -244,7 +244,7 @@ describe("Admission", () => {
   describe("a spare genesis operator", () => {
     /** Four of five genesis operators are members, and epoch 1 is published. */
     async function deploySpare(): Promise<RegistryFixture & { spare: Member; endsAt: bigint }> {
-      const fixture = await deployRegistry();
+      const fixture = await loadFixture(deployRegistry);
       for (const member of fixture.members.slice(0, 4)) await register(fixture.registry, member);
       await time.increase(2n * GENESIS);
       await fixture.registry.publishEpoch();

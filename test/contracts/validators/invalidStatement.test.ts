@@ -17,7 +17,7 @@ import {
   type Rotation,
   type Target,
 } from "../../../protocol/crosschain/header";
-import { DEFAULT_GAS_LIMIT, messageLeaf, parseInteroperableAddress } from "../../../protocol/crosschain/message";
+import { DEFAULT_GAS_LIMIT, messageLeaf } from "../../../protocol/crosschain/message";
 import type { Gateway } from "../../../typechain-types";
 import { REMOTE_CHAIN, RemoteChain, sendBurst, signRotation, signerWallets } from "../../support/contracts/crosschain";
 import {
@@ -70,17 +70,16 @@ class History {
 
   async send(count: number): Promise<void> {
     const { gateway } = this.fixture;
-    await sendBurst(gateway, count);
-    const events = await gateway.queryFilter(gateway.filters.MessageSent());
-    for (const { args } of events.slice(this.leaves.length)) {
+    const account = await sendBurst(gateway, count);
+    for (let index = 0; index < count; index++) {
       const leaf = messageLeaf({
         seq: this.sent + 1n,
-        sender: parseInteroperableAddress(args.sender).account,
-        recipient: parseInteroperableAddress(args.recipient).account,
+        sender: account,
+        recipient: account,
         gasLimit: DEFAULT_GAS_LIMIT,
         deadline: 0n,
         reclaimable: false,
-        payload: args.payload,
+        payload: "0x",
       });
       this.leaves.push(leaf);
       this.accs.push(extend(this.accs.at(-1)!, leaf));
@@ -143,7 +142,7 @@ class History {
 const historyOf = (fixture: RegistryFixture): History => new History(fixture, new RemoteChain(fixture.home));
 
 async function withHistory(): Promise<RegistryFixture & { readonly history: History }> {
-  const fixture = await deployPublished();
+  const fixture = await loadFixture(deployPublished);
   const history = historyOf(fixture);
   await history.send(300);
   for (const count of [3n, 1n, 250n, 10n, 2n, 256n, 1n, 5n]) await history.receive(count);
@@ -427,7 +426,7 @@ describe("Slashing.proveInvalidRotation", () => {
   };
   /** Fixture in which the registry has published epoch 2, so that the gateway has shortened epoch 1. */
   const twoEpochs = async (): Promise<RegistryFixture> => {
-    const fixture = await deployPublished();
+    const fixture = await loadFixture(deployPublished);
     const member = fixture.members[0]!;
     const key = signerWallets(1, "second")[0]!;
     const { registry } = fixture;

@@ -14,9 +14,12 @@ import {
   signerWallets,
 } from "../../support/contracts/crosschain";
 import { claim, deployRegistry, messagesEvidence, now, register } from "../../support/contracts/validators";
+import { scaled } from "../../support/operationCount";
 
 /** Time between two polls: shorter than the overlap, as for relayers. */
 const STEP = OVERLAP / 2n;
+/** The duration of the test, in rotation delays. */
+const ROTATIONS = scaled(6n, 12n);
 
 describe("A gateway elsewhere that is two epochs behind", () => {
   it("catches up, and home takes what it sends, though a member changes its key for every set", async () => {
@@ -64,7 +67,7 @@ describe("A gateway elsewhere that is two epochs behind", () => {
     remote.send({ recipient: changing.payout });
     const start = await now();
     const rejected: bigint[] = [];
-    while ((await now()) < start + 12n * ROTATION_DELAY) {
+    while ((await now()) < start + ROTATIONS * ROTATION_DELAY) {
       await time.increase(STEP);
       if ((await now()) >= (await registry.publishableFrom())) {
         await registry.publishEpoch();
@@ -82,6 +85,6 @@ describe("A gateway elsewhere that is two epochs behind", () => {
     // The gateway was behind, and catches up within three rotations.
     expect(rejected).to.not.deep.equal([]);
     expect(rejected.filter((after) => after > 3n * ROTATION_DELAY + STEP)).to.deep.equal([]);
-    expect(await gateway.currentEpoch()).to.be.greaterThan(6);
+    expect(await gateway.currentEpoch()).to.be.greaterThan(ROTATIONS / 2n);
   });
 });

@@ -25,7 +25,7 @@ import {
 } from "../../support/contracts/validators";
 
 async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
-  const fixture = await deployPublished();
+  const fixture = await loadFixture(deployPublished);
   await fixture.registry.connect(fixture.members[0]!.account).revoke();
   return { ...fixture, since: await now() };
 }

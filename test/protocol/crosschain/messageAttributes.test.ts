@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { FunctionFragment } from "ethers";
 import { ATTRIBUTES } from "../../../protocol/abi/attributes";
-import { deployHome } from "../../support/scenes/deployment";
+import { deployGateway } from "../../support/contracts/crosschain";
 
 describe("The attributes of a message", () => {
   it("are those that a gateway takes", async () => {
-    const { gateway } = await deployHome();
+    const { gateway } = await deployGateway();
     const rejected: string[] = [];
     for (const { name, selector } of ATTRIBUTES.dynamic.fragments.filter((each) => each instanceof FunctionFragment)) {
       if (!(await gateway.supportsAttribute(selector))) rejected.push(name);

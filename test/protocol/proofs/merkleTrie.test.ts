@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { encodeRlp, keccak256, toBeHex, type RlpStructuredData } from "ethers";
 import { EMPTY_TRIE_ROOT, InvalidProof, proveTrieValue } from "../../../protocol/proofs/merkleTrie";
+import { scaled } from "../../support/operationCount";
 
 /** A plain Merkle-Patricia trie, built at once from its entries: the model for tests of the verifier. */
 class ModelTrie {
@@ -65,7 +66,7 @@ describe("proveTrieValue", () => {
   const long = (index: number): string => keccak256(toBeHex(index, 32));
 
   it("finds each of many values, and proves absence of what is not there", () => {
-    for (const size of [1, 2, 3, 17, 200]) {
+    for (const size of [1, 2, 3, 17, scaled(60, 200)]) {
       const entries = new Map(Array.from({ length: size }, (_, index) => [long(index), long(index + 1_000)]));
       const trie = new ModelTrie(entries);
       for (const [key, value] of entries) expect(proveTrieValue(trie.root, key, trie.nodes)).to.equal(value);

@@ -1,6 +1,6 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
-import { type Wallet, concat, id, toBeHex, type BaseWallet, type Signer } from "ethers";
+import { type Wallet, concat, id, toBeHex, type BaseWallet, type ContractFactory, type Signer } from "ethers";
 import {
   messageId,
   encodeMessage,
@@ -208,13 +208,18 @@ export interface GatewayFixture {
   readonly target: Target;
 }
 
+/** The factories by contract name. Each is created once, because reading and parsing an artifact is slow. */
+const factories = new Map<string, ContractFactory>();
+
 /** Deploys by name instead of a generated factory: under coverage this gives the instrumented contract. */
 export async function deploy<Contract>(
   name: string,
   args: readonly unknown[] = [],
   deployer?: Signer,
 ): Promise<Contract> {
-  const contract = await ethers.deployContract(name, [...args], deployer);
+  const factory = factories.get(name) ?? (await ethers.getContractFactory(name));
+  factories.set(name, factory);
+  const contract = await (deployer === undefined ? factory : factory.connect(deployer)).deploy(...args);
   await contract.waitForDeployment();
   return contract as unknown as Contract;
 }
@@ -294,12 +299,16 @@ export function sendIdOf(target: Target, seq: bigint): string {
   });
 }
 
-/** Sends `count` equal messages, 128 to a transaction. */
-export async function sendBurst(gateway: Gateway, count: number, attributes: readonly string[] = []): Promise<void> {
+/** The number of messages per transaction. It is low because the chain keeps a transaction's whole trace in memory. */
+const BURST_SIZE = 32;
+
+/** Sends `count` empty messages, and returns the address that is both their sender and recipient. */
+export async function sendBurst(gateway: Gateway, count: number, attributes: readonly string[] = []): Promise<string> {
   const burst = await deploy<BurstSenderMock>("BurstSenderMock");
-  for (let left = count; left > 0; left -= 128) {
-    await burst.send(gateway, onRemote(burst.target as string), "0x", [...attributes], Math.min(left, 128));
+  for (let left = count; left > 0; left -= BURST_SIZE) {
+    await burst.send(gateway, onRemote(burst.target as string), "0x", [...attributes], Math.min(left, BURST_SIZE));
   }
+  return burst.getAddress();
 }
 
 export function signRotation(wallets: readonly Wallet[], rotation: Rotation, target: Target): QuorumProof {

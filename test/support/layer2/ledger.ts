@@ -30,12 +30,14 @@ import type { Value, Wire } from "../../../protocol/layer2/wireFormat";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { NO_ADDRESS } from "../../../protocol/layer2/ledger/leaves";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
+import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { signCompact } from "../signCompact";
 
 /** Half the order of secp256k1: an `s` above it is high, which ethers accepts and the ledger does not. */
 const HALF_ORDER = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n;
 
-export const crypto: LedgerCrypto = {
+/** Uses only ethers, so that tests can compare the faster implementations with it. */
+export const referenceCrypto: LedgerCrypto = {
   keccak256: (bytes) => getBytes(keccak256(bytes)),
   recover: (digest, signature) => {
     try {
@@ -45,6 +47,17 @@ export const crypto: LedgerCrypto = {
     } catch {
       return undefined;
     }
+  },
+};
+
+const ecdsa = nodeSignatures();
+
+/** Like {@link referenceCrypto}, but recovers signers with libsecp256k1 if that is installed. */
+export const crypto: LedgerCrypto = {
+  keccak256: referenceCrypto.keccak256,
+  recover: (digest, signature) => {
+    const signer = ecdsa.recover(hexlify(digest), hexlify(signature));
+    return signer === undefined ? undefined : getBytes(signer);
   },
 };
 

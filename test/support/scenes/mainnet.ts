@@ -10,6 +10,7 @@ import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { liveParameters } from "../../../deploy/parameters";
 import type { Environment } from "../../../deploy/parameters/environment";
 import { namedWallet } from "../namedWallet";
+import { loadSharedFixture } from "../sharedFixture";
 import { temporaryFolder } from "../temporaryFolder";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, optionsFor } from "./deployment";
 
@@ -74,6 +75,11 @@ export async function deployMainnet(overrides: Environment = {}): Promise<Mainne
   }
   await publishEpoch(deployment.validatorRegistry!, operators[0]!);
   return { deployment, file, multisig, guardian, council, operators, attesters, start };
+}
+
+/** Restores the deployment without overrides, which files share. This undoes what the test has done on the chain. */
+export function loadMainnet(): Promise<Mainnet> {
+  return loadSharedFixture(deployMainnet);
 }
 
 /** Schedules calls as `caller`, waits until the last of them is ready, and executes them in order. */

@@ -6,7 +6,7 @@ import { deploy } from "../contracts/crosschain";
 import { crypto, segmentOf } from "../layer2/ledger";
 import { Layer2, launched, type PostedBatch, type RollupFixture } from "../layer2/rollup";
 import { BNB_ASSET, withdraw, type LeafProofStruct } from "../layer2/vault";
-import { deployMainnet, fundedAccount, type Mainnet } from "./mainnet";
+import { fundedAccount, loadMainnet, type Mainnet } from "./mainnet";
 
 /** The mainnet deployment, in the form that `Layer2` needs. `bank` is the rollup's real vault. */
 export interface MainnetRollup extends Mainnet, RollupFixture {
@@ -18,7 +18,7 @@ export const LEAF = { account: 1, balance: 2, exit: 3 } as const;
 
 /** Deploys the mainnet values, pays the bonds of the sequencer and of `other`, and posts the empty first batch. */
 export async function deployMainnetRollup(): Promise<MainnetRollup> {
-  const mainnet = await deployMainnet();
+  const mainnet = await loadMainnet();
   const { accessManager: manager, gateway } = mainnet.deployment;
   const { vault: bank, ...contracts } = mainnet.deployment.rollup!;
   const { rollup } = contracts;

@@ -22,7 +22,7 @@ const at = async <Sent>(timestamp: number, send: () => Promise<Sent>): Promise<S
 
 /** The key has scheduled the rent as plan 1, and the removal of Bob as plan 2. */
 async function planned() {
-  const fixture = await deploySavings();
+  const fixture = await loadFixture(deploySavings);
   const { key, safe, own, alice, bob } = fixture;
   const data = own.interface.encodeFunctionData("removeOwner", [alice.address, bob.address, 2]);
   const parting = { to: safe, value: 0n, data, tip: 0n };
@@ -36,7 +36,7 @@ async function planned() {
 
 /** The key is idle, and both partners have named its heir. */
 async function agreed() {
-  const fixture = await deploySavings();
+  const fixture = await loadFixture(deploySavings);
   const { module, safe, bob, carol } = fixture;
   await time.increase(IDLE);
   for (const partner of [carol, bob]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);

@@ -25,7 +25,7 @@ async function mark({ world }: WorldFixture, x: number, y: number): Promise<void
 
 /** Alice claims (1, 0), builds there, and sells it to Bob in the market. */
 async function sold(): Promise<WorldFixture> {
-  const fixture = await deployWorld();
+  const fixture = await loadFixture(deployWorld);
   const { world, venue, land, alice, bob } = fixture;
   await world.connect(alice).claim(1, 0);
   await world.connect(alice).build(1, 0, SCENE, 100);

@@ -24,7 +24,7 @@ type Dressed = AssetFixture & Items & { readonly alicesHero: bigint; readonly al
 
 /** Alice has a hero, three swords, a crown, five potions and two medals, and has given the game her consent. */
 async function withHoldings(): Promise<Dressed> {
-  const fixture = await withItems();
+  const fixture = await loadFixture(withItems);
   const { assets, alice, hero, sword, crown, potion, medal } = fixture;
   const alicesHero = await mint(fixture, alice, hero);
   const alicesCrown = await mint(fixture, alice, crown);
@@ -37,7 +37,7 @@ async function withHoldings(): Promise<Dressed> {
 
 /** Like {@link withHoldings}; her hero wears a sword. */
 async function dressed(): Promise<Dressed> {
-  const fixture = await withHoldings();
+  const fixture = await loadFixture(withHoldings);
   const { assets, operator, alice, alicesHero, sword } = fixture;
   await assets.connect(operator).equip(alice, alicesHero, SLOT, sword);
   return fixture;

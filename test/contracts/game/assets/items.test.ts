@@ -22,7 +22,7 @@ const NOBODY = "0x000000000000000000000000000000000000dEaD";
 const POWER = key("power", TYPE.uint);
 
 async function retired(): Promise<AssetFixture> {
-  const fixture = await withItems();
+  const fixture = await loadFixture(withItems);
   await fixture.registry.connect(fixture.developer).retire(GAME);
   return fixture;
 }

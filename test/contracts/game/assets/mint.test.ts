@@ -27,14 +27,14 @@ interface Voucher {
 }
 
 async function retired() {
-  const fixture = await withItems();
+  const fixture = await loadFixture(withItems);
   await fixture.registry.connect(fixture.developer).retire(GAME);
   return fixture;
 }
 
 /** A voucher for two potions of alice, signed by the operator. */
 async function withVoucher() {
-  const fixture = await withItems();
+  const fixture = await loadFixture(withItems);
   const { assets, alice, operator, potion } = fixture;
   const voucher: Voucher = { to: alice.address, itemId: potion, amount: 2n, nonce: 5n, expiry: (await now()) + 1_000n };
   return { ...fixture, voucher, signature: await sign(assets, operator, voucher) };

@@ -22,7 +22,7 @@ const TOKENS = parseEther("1000");
 
 /** A QSC that the splitter allows; alice has all of it, and the market may take bob's part. */
 async function withQSC(): Promise<MarketFixture & { readonly qsc: QSC; readonly freezer: string }> {
-  const fixture = await deployMarket();
+  const fixture = await loadFixture(deployMarket);
   const of = await tokenActors();
   const gateway = await ethers.deployContract("GatewayMock", [31_337n]);
   const holdings = [{ account: fixture.bob.address, amount: TOKENS }];

@@ -42,6 +42,7 @@ import {
   type Queued,
 } from "../../../support/layer2/scene";
 import type { Comparison } from "../../../support/layer2/twins";
+import { scaled } from "../../../support/operationCount";
 
 /** An unused leaf. Every segment reads it, so it is the last leaf of every witness. */
 const UNUSED = 1_000;
@@ -115,7 +116,9 @@ function* forgeriesOf(witness: WitnessStruct): Generator<WitnessStruct> {
   const { leaves, siblings } = witness;
   for (const [at, leaf] of leaves.map((each) => hexlify(each)).entries()) {
     const forged = leaf === "0x" ? [SHORT_MARKET] : ["0x", ...variantsOf(leaf)];
-    for (const bytes of forged) yield { ...witness, leaves: leaves.with(at, bytes) };
+    // A short run tries every other forgery of a leaf, and the remaining ones with the next leaf.
+    const some = forged.filter((_, index) => forged.length === 1 || (at + index) % 2 === 0);
+    for (const bytes of scaled(some, forged)) yield { ...witness, leaves: leaves.with(at, bytes) };
   }
   yield { ...witness, siblings: siblings.with(0, id("forged")) };
 }

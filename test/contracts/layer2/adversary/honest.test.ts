@@ -49,7 +49,7 @@ function bodies(layer2: Layer2, random: Random, nonces: bigint[]): readonly Uint
 
 /** An honest sequencer's batches. */
 async function honestBatches() {
-  const fixture = await deployRollup();
+  const fixture = await loadFixture(deployRollup);
   const layer2 = new Layer2(fixture);
   const random = new Random(7);
   await layer2.deposit(0, 1_000_000n);
@@ -107,7 +107,7 @@ describe("an honest sequencer", () => {
   });
 
   it("is not slashed by a forged leaf that is too short, whose fields would overwrite the verifier's memory [ROLLUP-3]", async () => {
-    const fixture = await deployRollup();
+    const fixture = await loadFixture(deployRollup);
     const { rollup, verifier, prover } = fixture;
     const layer2 = new Layer2(fixture);
     await layer2.deposit(0, 1_000_000n);

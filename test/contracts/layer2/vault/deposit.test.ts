@@ -18,13 +18,14 @@ import {
   load,
   somebody,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const UINT128 = 1n << 128n;
 const UINT64 = 1n << 64n;
 const alice = somebody(0);
 
 async function deployed() {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   return { ...fixture, bankOf: new Bank(fixture) };
 }
 

@@ -15,12 +15,13 @@ import {
   withdraw,
   type LeafProofStruct,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const [alice, bob] = [somebody(0), somebody(1)];
 
 /** Leaves of alice: account 1, BNB 2, item 5, allowance 6, an exit of 100 wei 7; of bob: account 3, gold 4. */
 async function posted() {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   const { sword } = fixture;
   await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
@@ -182,7 +183,7 @@ describe("RollupVault: escape", () => {
 describe("RollupVault: refunds", () => {
   /** Entries 0 and 1 are consumed; 2 to 5 wait: BNB of alice's, swords, an allowance, a game; 6 is forced. */
   async function waiting() {
-    const fixture = await deployVault();
+    const fixture = await loadSharedFixture(deployVault);
     const bankOf = new Bank(fixture);
     await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
     await bankOf.deposit(GOLD_ASSET, 500n, bob.address);
@@ -209,7 +210,7 @@ describe("RollupVault: refunds", () => {
   });
 
   it("give back the very first entry, where no batch has consumed any", async () => {
-    const fixture = await deployVault();
+    const fixture = await loadSharedFixture(deployVault);
     const bankOf = new Bank(fixture);
     await bankOf.deposit(GOLD_ASSET, 300n, alice.address);
     await bankOf.freeze();

@@ -23,6 +23,7 @@ import {
   withdraw,
   type LeafProofStruct,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const alice = somebody(0);
 const receiver = bytesOf(alice.address);
@@ -32,7 +33,7 @@ const BURNER = "0x635b6000566000526004601cf3";
 const EXPENSIVE_RECEIVER = "0x5a6207a1201160175763f23a6e6160e01b5f5260205ff35bfe";
 
 async function deployed() {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   return { ...fixture, bankOf: new Bank(fixture) };
 }
 

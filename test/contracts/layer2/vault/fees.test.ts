@@ -13,6 +13,7 @@ import {
   load,
   somebody,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const [alice, bob] = [somebody(0), somebody(1)];
 const STAKE = 100_000n;
@@ -26,7 +27,7 @@ const RESERVED = 500n;
  * deposits'.
  */
 async function settled(asset: number, stake = STAKE) {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   await bankOf.deposit(asset, stake, alice.address);
   await bankOf.deposit(asset, stake, bob.address);

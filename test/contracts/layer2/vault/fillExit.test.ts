@@ -15,6 +15,7 @@ import {
   somebody,
   withdraw,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const [alice, bob] = [somebody(0), somebody(1)];
 const [AMOUNT, FEE] = [100n, 3n];
@@ -32,7 +33,7 @@ const exitOf = (change: Partial<LeafOf<"Exit">> = {}): string => {
 
 /** Alice has BNB in leaf 2 of account 1, and gold in leaf 4 of account 3. */
 async function funded() {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
   await bankOf.deposit(GOLD_ASSET, 1_000n, alice.address);

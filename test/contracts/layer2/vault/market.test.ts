@@ -3,6 +3,7 @@ import { ZeroAddress } from "ethers";
 import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
 import { NEVER } from "../../../support/layer2/ledger";
 import { BNB_ASSET, Bank, GAME, GOLD_ASSET, REPAID, deployVault, load, somebody } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const [alice, bob, artist] = [somebody(0), somebody(1), somebody(2).address];
 const MARKET = 6;
@@ -12,7 +13,7 @@ const [ROYALTY, FEE, RESERVED] = [8_000n, 2_000n, 100n];
 
 /** Bob has bought two of alice's crowns; royalty and fee are in the market's leaf. */
 async function sold(feeBps = 250) {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   await fixture.marketplace.setFee(feeBps);
   const bankOf = new Bank(fixture);
   const studio = fixture.assets.connect(fixture.games.developer);

@@ -14,6 +14,7 @@ import {
   somebody,
   type VaultFixture,
 } from "../../../support/layer2/vault";
+import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const [alice, bob] = [somebody(0), somebody(1)];
 const STAKE = 1_001n;
@@ -21,7 +22,7 @@ const [BALANCES, ACCOUNTS, GAME_LEAF, SESSION] = [[2, 4], [1, 3], 5, 6] as const
 
 /** A session for two players with the state of the scripted rules, waiting or joined. */
 async function opened(state: string, joins: boolean) {
-  const fixture = await deployVault();
+  const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   await bankOf.deposit(BNB_ASSET, STAKE, alice.address);
   await bankOf.deposit(BNB_ASSET, 5n * STAKE, bob.address);

@@ -22,7 +22,7 @@ async function deployed() {
 }
 
 async function bonded() {
-  const fixture = await deployed();
+  const fixture = await loadFixture(deployed);
   await fixture.delegate(fixture.ann, fixture.validator, cos(100));
   return fixture;
 }
@@ -103,7 +103,7 @@ describe("Delegation: bonding and leaving", () => {
 
   describe("delegateWithPermit", () => {
     async function permitted() {
-      const fixture = await deployed();
+      const fixture = await loadFixture(deployed);
       const { token, address, ann, bob } = fixture;
       for (const { signer } of [ann, bob]) await token.connect(signer).approve(address, 0n);
       return { ...fixture, permit: await signPermit(token, ann.signer, address, cos(5)) };
@@ -182,7 +182,7 @@ describe("Delegation: bonding and leaving", () => {
 
   describe("withdraw", () => {
     const unbonding = async () => {
-      const fixture = await bonded();
+      const fixture = await loadFixture(bonded);
       await fixture.undelegate(fixture.ann, fixture.validator, cos(30));
       const readyAt = (await now()) + UNBONDING;
       return { ...fixture, readyAt };

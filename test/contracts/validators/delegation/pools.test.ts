@@ -142,7 +142,7 @@ describe("Delegation: pools and their terms", () => {
 
   describe("setCommission", () => {
     const opened = async () => {
-      const fixture = await deployDelegation();
+      const fixture = await loadFixture(deployDelegation);
       const validator = fixture.validators[0]!;
       const since = (await fixture.delegation.poolOf(validator.address)).commissionSetAt;
       const set = (bps: bigint) => fixture.delegation.connect(validator.signer).setCommission(bps);

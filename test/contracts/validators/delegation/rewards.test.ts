@@ -39,11 +39,11 @@ async function streaming<Fixture extends Awaited<ReturnType<typeof deployed>>>(f
   return { ...fixture, start, epoch: start / DAY };
 }
 
-const funded = async () => streaming(await deployed());
+const funded = async () => streaming(await loadFixture(deployed));
 
 /** Bonds: `one` has 60 COS of its own and 40 of ann, `two` 100 of bob, `three` and `four` none. */
 async function bonded() {
-  const fixture = await deployed();
+  const fixture = await loadFixture(deployed);
   const { delegate, one, two, ann, bob } = fixture;
   await delegate(one, one, cos(60));
   await delegate(ann, one, cos(40));
@@ -572,7 +572,7 @@ describe("Delegation: rewards", () => {
     };
     /** Runs a day whose reward only `three`, which has no own bond, earns. */
     const alone = async () => {
-      const fixture = await deployed();
+      const fixture = await loadFixture(deployed);
       await fixture.delegate(fixture.ann, fixture.three, cos(100));
       const begun = await streaming(fixture);
       await at(begun.start + DAY);
@@ -616,7 +616,7 @@ describe("Delegation: rewards", () => {
 
   describe("claim", () => {
     const settled = async () => {
-      const fixture = await bonded();
+      const fixture = await loadFixture(bonded);
       await at(fixture.start + DAY);
       await fixture.settle(fixture.epoch, undefined, [fixture.one]);
       return { ...fixture, part: (DAILY * 96n) / 100n };

@@ -7,7 +7,7 @@ import { RecoveryThread } from "../../../../relayer/layer2/signatures/recoveryTh
 import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedRecovery";
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
-import { crypto as slow, player } from "../../../support/layer2/ledger";
+import { player, referenceCrypto as slow } from "../../../support/layer2/ledger";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 

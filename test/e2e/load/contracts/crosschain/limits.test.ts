@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { dataLength, toBeHex, type Signer } from "ethers";
 import { ethers } from "hardhat";
-import { encodeDelivery } from "../../../protocol/crosschain/delivery";
-import type { ReceiverMock } from "../../../typechain-types";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { encodeDelivery } from "../../../../../protocol/crosschain/delivery";
+import type { ReceiverMock } from "../../../../../typechain-types";
+import { startHardhatNode, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import {
   LIMITS,
   PAYLOAD,
@@ -14,7 +14,7 @@ import {
   load,
   onRemote,
   type GatewayFixture,
-} from "../../support/contracts/crosschain";
+} from "../../../../support/contracts/crosschain";
 
 const TX_GAS = 16_777_216;
 const TX_BYTES = 131_072;
