@@ -10,6 +10,8 @@ import type {
 } from "../../../typechain-types/contracts/layer2/RollupVerifier";
 import { DOMAIN } from "./ledger";
 
+const SEPARATOR = TypedDataEncoder.hashDomain(DOMAIN);
+
 interface State {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
@@ -29,23 +31,22 @@ export async function deployVerifier(): Promise<RollupVerifier> {
   return ethers.deployContract("RollupVerifier", [await ethers.deployContract("SessionExecutor")]);
 }
 
-/** Arguments of `RollupVerifier.execute`. */
+/** Returns the arguments of `RollupVerifier.execute`. The witness is copied as bytes, because ethers parses hex slowly. */
 export function verifierCall(
   { root, nextLeaf, queue, gas }: State,
   { time, queueTime, queueTo, movesHalt }: BatchContext,
   body: Uint8Array,
   { indices, leaves, siblings, entries }: VerifierWitness,
 ): [LedgerStateStruct, BatchContextStruct, string, WitnessStruct] {
-  const separator = TypedDataEncoder.hashDomain(DOMAIN);
   return [
     { root: hexlify(root), nextLeaf, queue, gas },
-    { time, queueTime, queueTo, movesHalt, separator },
+    { time, queueTime, queueTo, movesHalt, separator: SEPARATOR },
     hexlify(body),
     {
       indices: [...indices],
-      leaves: leaves.map((leaf) => hexlify(leaf)),
-      siblings: siblings.map((sibling) => hexlify(sibling)),
-      entries: entries.map((entry) => hexlify(entry)),
+      leaves: leaves.map((leaf) => Uint8Array.from(leaf)),
+      siblings: siblings.map((sibling) => Uint8Array.from(sibling)),
+      entries: entries.map((entry) => Uint8Array.from(entry)),
     },
   ];
 }

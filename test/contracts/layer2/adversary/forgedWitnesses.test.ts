@@ -142,7 +142,7 @@ async function expectVerifiedFirst(scene: Scene, entry: Queued): Promise<void> {
   const witness = { ...call[3], entries: [] };
   expect(await errorOf(scene, call, witness)).to.equal("L1QueueEntryMissing");
   for (const forged of forgeriesOf(witness))
-    expect(await errorOf(scene, call, forged), forged.leaves.join()).to.equal("WrongRoot");
+    expect(await errorOf(scene, call, forged), forged.leaves.map((leaf) => hexlify(leaf)).join()).to.equal("WrongRoot");
 }
 
 describe("a forged witness", () => {
