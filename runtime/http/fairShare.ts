@@ -1,7 +1,7 @@
-import { LRUCache } from "lru-cache";
 import type { Clock } from "../ports";
 import type { Client } from "./client";
 import { ClientCounter, type ClientCapacity } from "./clientLimits";
+import { growingCache } from "../growingCache";
 
 // A fixed ceiling per IP address does not protect a total, because a few addresses at their ceilings use it up. The
 // limits in this file divide a total between the addresses that want it, so a newcomer always gets a share.
@@ -23,7 +23,7 @@ const TOTAL = "";
  * and so does the next address.
  */
 export class FairRate {
-  private readonly usage = new LRUCache<string, { readonly used: number; readonly at: number }>({ max: MAX_KEYS });
+  private readonly usage = growingCache<string, { readonly used: number; readonly at: number }>(MAX_KEYS);
 
   /**
    * @param perSecond Sustained number of actions per second for all clients together.

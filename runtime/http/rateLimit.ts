@@ -1,12 +1,12 @@
-import { LRUCache } from "lru-cache";
 import type { Clock } from "../ports";
+import { growingCache } from "../growingCache";
 
 /** Maximum number of keys held in memory. The least recently used key is evicted first. */
 const MAX_KEYS = 10_000;
 
 /** Token bucket per key: `perSecond` actions a second, up to `burst` at once. */
 export class RateLimit {
-  private readonly buckets = new LRUCache<string, { left: number; at: number }>({ max: MAX_KEYS });
+  private readonly buckets = growingCache<string, { left: number; at: number }>(MAX_KEYS);
 
   constructor(
     private readonly perSecond: number,

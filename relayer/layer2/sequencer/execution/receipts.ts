@@ -1,4 +1,5 @@
-import { LRUCache } from "lru-cache";
+import type { LRUCache } from "lru-cache";
+import { growingCache } from "../../../../runtime/growingCache";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 import type { Place } from "./engine";
 import type { RejectedTransaction } from "../rejections";
@@ -26,8 +27,7 @@ export class Receipts {
   private readonly byHash: LRUCache<string, Receipt>;
 
   constructor(capacity: number) {
-    // `max` would allocate the whole capacity at once, which may be millions.
-    this.byHash = new LRUCache({ maxSize: capacity, sizeCalculation: () => 1 });
+    this.byHash = growingCache(capacity);
   }
 
   get(hash: Uint8Array): Receipt | undefined {

@@ -1,8 +1,8 @@
-import { LRUCache } from "lru-cache";
 import type { Clock } from "../../../../runtime/ports";
 import type { Priority } from "../batches/workBudget";
 import { isSeat } from "./source";
 import { WHOLE_CLOCK } from "./costs";
+import { growingCache } from "../../../../runtime/growingCache";
 
 /** Quota settings. Quotas are measured in microseconds of the L1 batch rate limit. */
 export interface QuotaTerms {
@@ -72,11 +72,11 @@ export const priorityOf = ({ by }: Payment): Priority => (by === "seat" || by ==
 
 /** Decides which quota pays for a transaction. Allocating resources by stake follows the CPS paper. */
 export class Quotas {
-  private readonly buckets = new LRUCache<string, { readonly left: number; readonly at: number }>({ max: MAX_BUCKETS });
+  private readonly buckets = growingCache<string, { readonly left: number; readonly at: number }>(MAX_BUCKETS);
   /**
    * The time of each seat's last reserved move. A seat that is evicted from the cache can use its reserved move again.
    */
-  private readonly seats = new LRUCache<string, number>({ max: MAX_BUCKETS });
+  private readonly seats = growingCache<string, number>(MAX_BUCKETS);
   /** The time up to which posting has spent the daily gas budget. At most one day of unused budget can accumulate. */
   private postedUntil = -Infinity;
 

@@ -1,4 +1,3 @@
-import { LRUCache } from "lru-cache";
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../../../protocol/contractAbi";
 import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../../protocol/abi/gameRegistry";
@@ -8,6 +7,7 @@ import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
 import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import type { ChainReader, Clock } from "../../../../runtime/ports";
 import type { StakeSource } from "../sequencerPorts";
+import { growingCache } from "../../../../runtime/growingCache";
 
 /** How long a value read from the chain is cached. */
 const CACHE_TTL_MS = 60_000;
@@ -21,9 +21,9 @@ const MAX_CACHE_ENTRIES = 100_000;
  * kept.
  */
 class ReadCache<Value> {
-  private readonly known = new LRUCache<string, { readonly value: Value | undefined; readonly until: number }>({
-    max: MAX_CACHE_ENTRIES,
-  });
+  private readonly known = growingCache<string, { readonly value: Value | undefined; readonly until: number }>(
+    MAX_CACHE_ENTRIES,
+  );
   private readonly asked = new Map<string, Promise<void>>();
 
   constructor(
