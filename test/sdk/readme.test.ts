@@ -1,7 +1,8 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { expect } from "chai";
-import ts from "typescript";
+import { temporaryFolder } from "../support/temporaryFolder";
 
 const REPOSITORY = join(__dirname, "../..");
 const SDK = join(REPOSITORY, "sdk");
@@ -55,34 +56,35 @@ function moduleOf(markdown: string): string {
   return [...importsOf(blocks.join("\n")), BROUGHT, program].join("\n");
 }
 
-/** Type-checks modules from memory with this repository's settings; returns the errors. */
-function complaints(sources: ReadonlyMap<string, string>): readonly string[] {
-  const config = ts.readConfigFile(join(REPOSITORY, "tsconfig.json"), (path) => ts.sys.readFile(path));
-  const { options } = ts.parseJsonConfigFileContent(config.config, ts.sys, REPOSITORY);
-  const host = ts.createCompilerHost(options);
-  const { getSourceFile, fileExists } = host;
-  host.fileExists = (path) => sources.has(path) || fileExists(path);
-  host.getSourceFile = (path, ...rest) => {
-    const source = sources.get(path);
-    return source === undefined ? getSourceFile(path, ...rest) : ts.createSourceFile(path, source, rest[0]);
+/** Type-checks modules, given by their file names, with this repository's settings. Fails with the compiler's errors. */
+function typeCheck(modules: ReadonlyMap<string, string>): void {
+  const folder = temporaryFolder("guides-");
+  for (const [name, source] of modules) writeFileSync(join(folder, name), source);
+  const dependencies = join(REPOSITORY, "node_modules");
+  symlinkSync(dependencies, join(folder, "node_modules"), "junction");
+  const config = {
+    extends: join(REPOSITORY, "tsconfig.json"),
+    compilerOptions: {
+      // The examples have code for browsers too.
+      lib: ["es2023", "dom"],
+      paths: { "cos-gamenet/*": [join(SDK, "exports/*")] },
+      types: ["node"],
+    },
+    files: [...modules.keys()],
+    include: [],
   };
-  // The examples have code for browsers too.
-  const lib = [...(options.lib ?? []), "lib.dom.d.ts"];
-  const paths = { "cos-gamenet/*": [join(SDK, "exports/*")] };
-  const compiled = ts.createProgram([...sources.keys()], { ...options, lib, paths, types: ["node"] }, host);
-  const found = [...sources.keys()].flatMap((path) => {
-    const file = compiled.getSourceFile(path);
-    return [...compiled.getSyntacticDiagnostics(file), ...compiled.getSemanticDiagnostics(file)];
-  });
-  return found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
+  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
+  const command = [join(dependencies, "typescript-native/bin/tsc"), "--singleThreaded", "--project", folder];
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, { encoding: "utf8" });
+  expect(status, stdout + stderr).to.equal(0);
 }
 
 describe("the SDK's guides", () => {
-  const texts = new Map(DOCUMENTS.map((path) => [`${path}.ts`, readFileSync(path, "utf8")]));
+  const texts = new Map(DOCUMENTS.map((path) => [`${parse(path).name}.ts`, readFileSync(path, "utf8")]));
 
   it("shows programs that compile against the package's import paths", () => {
     expect([...texts.values()].flatMap(blocksOf)).to.have.length.greaterThan(8);
-    expect(complaints(new Map([...texts].map(([path, text]) => [path, moduleOf(text)])))).to.deep.equal([]);
+    typeCheck(new Map([...texts].map(([name, text]) => [name, moduleOf(text)])));
   });
 
   it("names every import path of the package", () => {

@@ -12,6 +12,8 @@ export const LONG_WAIT = { timeout: 240_000 } as const;
 interface UntilOptions {
   /** The time limit in milliseconds. The default is one minute. */
   readonly timeout?: number;
+  /** The shortest pause between two checks in milliseconds. Set it if a check is expensive, such as an HTTP request. */
+  readonly minPause?: number;
   /** Returns text to add to the timeout's message, such as a process's output. */
   readonly details?: () => string;
 }
@@ -26,7 +28,7 @@ type Truthy<Value> = Exclude<Value, false | 0 | 0n | "" | null | undefined>;
 export async function until<Value>(
   condition: string,
   check: () => Value,
-  { timeout = DEFAULT_TIMEOUT_MS, details }: UntilOptions = {},
+  { timeout = DEFAULT_TIMEOUT_MS, minPause = 0, details }: UntilOptions = {},
 ): Promise<Truthy<Awaited<Value>>> {
   const start = performance.now();
   let isExpired = false;
@@ -43,7 +45,7 @@ export async function until<Value>(
       if (value) return value as Truthy<Awaited<Value>>;
       if (isExpired) break;
       const pauseMs = Math.min(PAUSE_FRACTION * (performance.now() - start), MAX_PAUSE_MS);
-      await new Promise((resolve) => setTimeout(resolve, Math.ceil(pauseMs)));
+      await new Promise((resolve) => setTimeout(resolve, Math.max(Math.ceil(pauseMs), minPause)));
     }
   } finally {
     clearTimeout(timer);

@@ -1,4 +1,3 @@
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { BrowserProvider } from "ethers";
 import { ethers, network } from "hardhat";
@@ -11,7 +10,7 @@ import { deployHome } from "../../support/scenes/deployment";
 
 describe("Names in the SDK", () => {
   it("are resolved by a provider of their network, and refused with a reason otherwise", async () => {
-    const deployment = await loadFixture(deployHome);
+    const deployment = await deployHome();
     const [names, ada] = [deployment.names!, (await ethers.getSigners())[5]!];
     await buyName(deployment, "grace", ada.address);
     await names.connect(ada).setPrimary(nodeOf("grace.cos"));

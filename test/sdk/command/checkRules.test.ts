@@ -8,6 +8,7 @@ import { CommandError } from "../../../sdk/command/commandError";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { playTrials } from "../../../sdk/rules/trialGames";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { scaled } from "../../support/operationCount";
 
 describe("cos-gamenet check", () => {
   const file = join(temporaryFolder("rules-"), "rules.json");
@@ -48,10 +49,10 @@ describe("cos-gamenet check", () => {
   });
 
   it("rejects a gas limit below one and a half times the most expensive call", async () => {
-    const dice = await artifacts.readArtifact("LiarsDice");
-    const minGas = Math.ceil(1.5 * (await playTrials(await rulesOfCode(dice.deployedBytecode))).gas);
-    await check({ ...dice, callGas: minGas });
-    expect(await rejection({ ...dice, callGas: minGas - 1 })).to.contain(`${minGas}`);
+    const game = await artifacts.readArtifact(scaled("Heist", "LiarsDice"));
+    const minGas = Math.ceil(1.5 * (await playTrials(await rulesOfCode(game.deployedBytecode))).gas);
+    await check({ ...game, callGas: minGas });
+    expect(await rejection({ ...game, callGas: minGas - 1 })).to.contain(`${minGas}`);
   });
 
   it("names the error with which the rules reject a listed table, and measures starts with items", async () => {

@@ -12,7 +12,7 @@ import { HANDS, rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import { memorySecrets } from "../../support/games/boardGames";
-import { operationCount } from "../../support/operationCount";
+import { operationCount, scaled } from "../../support/operationCount";
 import { generator } from "../../support/random";
 
 type Player = (position: Position) => Promise<Move | undefined>;
@@ -72,8 +72,8 @@ describe("Bots", () => {
   }
 
   it("beat the next lower level at a game of which they know only the rules [BOTS-1]", async () => {
-    expect(await score("TicTacToe", "7", ["medium", "easy"], operationCount(50))).to.be.above(0.5);
-    expect(await score("TicTacToe", "7", ["hard", "medium"], operationCount(50))).to.be.above(0.5);
+    expect(await score("TicTacToe", "7", ["medium", "easy"], scaled(4, 50))).to.be.above(0.5);
+    expect(await score("TicTacToe", "7", ["hard", "medium"], scaled(4, 50))).to.be.above(0.5);
   });
 
   it("are less predictable at rock, paper, scissors with each level [BOTS-1]", async () => {

@@ -13,6 +13,7 @@ import {
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { expectDeepEqual } from "../../support/expectDeepEqual";
+import { repeatOperations } from "../../support/operationCount";
 import { Random } from "../../support/random";
 import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
@@ -78,10 +79,11 @@ class SampleGame<View, Choice> {
     const moves: Uint8Array[] = [];
     for (const player of waiting) {
       const own = await this.movesOf(view, player);
-      expect(own, hexlify(state)).not.to.deep.equal([]);
+      expect(own.length, hexlify(state)).to.be.above(0);
       for (const move of own) {
         const next = await this.rules.play(state, BigInt(player), move);
-        expect(next, `${hexlify(state)}: ${player} plays ${hexlify(move)}`).not.to.equal(undefined);
+        // With Hardhat's matchers, `expect` would take longer than the move.
+        if (next === undefined) expect.fail(`${hexlify(state)}: ${player} cannot play ${hexlify(move)}`);
       }
       moves.push(...own.slice(0, 1));
     }
@@ -141,8 +143,13 @@ describe("the boards of the sample games", () => {
   it("agree with the rules in whole games of Heist", async () => {
     const game = new SampleGame(await rulesOf("Heist"), heist, simpleHeist);
     const results = new Set<string>();
-    for (let count = 0; count < 12; ++count) results.add((await game.play(2, "0x")).join());
-    expect([...results]).to.include.members(["10000,0", "0,10000"]);
+    const wins = ["10000,0", "0,10000"];
+    await repeatOperations(
+      12,
+      async () => void results.add((await game.play(2, "0x")).join()),
+      () => wins.every((win) => results.has(win)),
+    );
+    expect([...results]).to.include.members(wins);
   });
 
   for (const [players, setup] of [

@@ -16,7 +16,10 @@ import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { until } from "../../support/until";
 import { running } from "../../tasks/support";
 
-const WAIT = AbortSignal.timeout(240_000);
+/** Returns the signal for one wait. Its time runs from this call, and not from the start of the test run. */
+const deadline = (): AbortSignal => AbortSignal.timeout(60_000);
+/** The options of a wait that sends requests to the sequencer. */
+const PATIENT = { minPause: 100 };
 
 describe("Layer2, with the contracts and a sequencer", () => {
   let deployment: Deployment;
@@ -49,13 +52,13 @@ describe("Layer2, with the contracts and a sequencer", () => {
 
   it("opens an account by the first deposit", async () => {
     expect(await layer2.account(alice)).to.equal(undefined);
-    account = await layer2.deposit(alice, ASSET.BNB, parseEther("2"), WAIT);
+    account = await layer2.deposit(alice, ASSET.BNB, parseEther("2"), deadline());
     expect(await account.balance(ASSET.BNB)).to.include({ amount: parseEther("2") });
     expect((await layer2.account(alice))?.index).to.equal(account.index);
   });
 
   it("adds later deposits to the account that is there", async () => {
-    const again = await layer2.deposit(alice, ASSET.BNB, parseEther("0.5"), WAIT);
+    const again = await layer2.deposit(alice, ASSET.BNB, parseEther("0.5"), deadline());
     expect(again.index).to.equal(account.index);
     const accounts = await layer2.sequencer.accountsOf(alice.address.toLowerCase());
     expect(accounts.map(({ balances }) => balances.length)).to.deep.equal([1]);
@@ -64,7 +67,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
 
   it("withdraws until layer 1 has paid", async () => {
     const had = await ethers.provider.getBalance(alice.address);
-    const paid = layer2.withdraw(account, ASSET.BNB, parseEther("1"), payer, WAIT);
+    const paid = layer2.withdraw(account, ASSET.BNB, parseEther("1"), payer, deadline());
     await passWindow(await nextExit());
     await paid;
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(parseEther("1"));
@@ -79,14 +82,14 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(await paid).to.equal("closed");
     await passWindow(exit);
     const had = await ethers.provider.getBalance(alice.address);
-    await layer2.claim(exit, payer, WAIT);
+    await layer2.claim(exit, payer, deadline());
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(parseEther("0.25"));
   });
 
   it("does not wait for a withdrawal that was rolled back", async () => {
     const [exit] = await layer2.sequencer.exitsOf(alice.address.toLowerCase());
     const lost = { ...(exit as Exit), amount: 1n };
-    const error = await layer2.claim(lost, payer, WAIT).catch((cause: unknown) => cause);
+    const error = await layer2.claim(lost, payer, deadline()).catch((cause: unknown) => cause);
     expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "TRANSACTION_LOST");
   });
 
@@ -98,6 +101,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     await until(
       "the withdrawal is final",
       async () => (await layer2.sequencer.proof(exit.index, "final")) !== undefined,
+      PATIENT,
     );
     const had = await ethers.provider.getBalance(alice.address);
 
@@ -111,22 +115,22 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(outcome).to.equal(page.signal.reason);
     expect(await layer2.unpaid(alice.address)).to.deep.equal([other, exit]);
 
-    await layer2.paid({ ...exit, index: other.index }, payer, WAIT);
+    await layer2.paid({ ...exit, index: other.index }, payer, deadline());
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(500n);
 
     // Another account is faster with its claim.
     const late = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
     late.sequencer.proof = async (index, at) => {
-      await layer2.claim(other, payer, WAIT);
+      await layer2.claim(other, payer, deadline());
       return layer2.sequencer.proof(index, at);
     };
-    await late.paid(other, payer, WAIT);
+    await late.paid(other, payer, deadline());
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(501n);
   });
 
   it("ends a withdrawal with a fee once it is advanced, and pays the advancer when it is final", async () => {
     const [filler, { address: receiver }] = [await funded(), Wallet.createRandom()];
-    const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, WAIT, { receiver, fee: 30n });
+    const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, deadline(), { receiver, fee: 30n });
     const exit = await nextExit();
     await layer2.contracts.fillExit(filler, exit);
     expect(await paid).to.deep.equal(exit);
@@ -135,7 +139,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
 
     await passWindow(exit);
     const had = await ethers.provider.getBalance(filler.address);
-    await layer2.claim(exit, payer, WAIT);
+    await layer2.claim(exit, payer, deadline());
     expect((await ethers.provider.getBalance(filler.address)) - had).to.equal(1_000n);
     expect(await ethers.provider.getBalance(receiver)).to.equal(970n);
   });
@@ -146,18 +150,18 @@ describe("Layer2, with the contracts and a sequencer", () => {
       for (let count = 0; count < 9; count++) await layer2.contracts.deposit(payer, ASSET.BNB, 1n, bob.address);
       return layer2.contracts.deposit(...all);
     };
-    const found = await raced.deposit(bob, ASSET.BNB, parseEther("1"), WAIT);
+    const found = await raced.deposit(bob, ASSET.BNB, parseEther("1"), deadline());
     expect(await found.balance(ASSET.BNB)).to.include({ amount: parseEther("1") });
     expect((await layer2.account(bob))?.index).to.equal(found.index);
   });
 
   it("deposits into no account that a stranger has filled with balances and handed over", async () => {
     const [bob, stranger] = [await funded(), await funded()];
-    const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, WAIT);
+    const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, deadline());
     for (let count = 1; count < 16; count++) await gift.openBalance(ASSET.BNB);
     await gift.changeOwner(bob.address);
     expect(await layer2.account(bob)).to.equal(undefined);
-    expect((await layer2.deposit(bob, ASSET.BNB, 500n, WAIT)).index).not.to.equal(gift.index);
+    expect((await layer2.deposit(bob, ASSET.BNB, 500n, deadline())).index).not.to.equal(gift.index);
   });
 
   it("returns the account that is richest in the asset, not one with a wei of another", async () => {
@@ -178,7 +182,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     const gameId = await registry.connect(payer).registerGame.staticCall(...terms);
     await registry.connect(payer).registerGame(...terms);
     await layer2.contracts.listGame(payer, gameId, ASSET.BNB);
-    const bob = await layer2.deposit(await funded(), ASSET.BNB, 100n, WAIT);
+    const bob = await layer2.deposit(await funded(), ASSET.BNB, 100n, deadline());
     const game = (await layer2.sequencer.games()).find((each) => each.gameId === gameId)!;
     const [key, startBy] = [await walletSigner(Wallet.createRandom(), layer2.venue), await layer2.after(3_600)];
     await account.grantKey({ key: key.address, expiry: startBy, scope: SCOPE.Games, gameId, asset: 0, budget: 100n });
@@ -200,6 +204,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     await until(
       "the sequencer consumes the queue entry",
       async () => (await layer2.sequencer.info()).pending.queue > queue,
+      PATIENT,
     );
     expect(await layer2.sequencer.session(session)).to.include({ state: "0x000010" });
   });
@@ -211,12 +216,12 @@ describe("Layer2, with the contracts and a sequencer", () => {
   }
 
   async function nextExit(): Promise<Exit> {
-    return until("Alice has an unpaid withdrawal", async () => (await layer2.unpaid(alice.address))[0]);
+    return until("Alice has an unpaid withdrawal", async () => (await layer2.unpaid(alice.address))[0], PATIENT);
   }
 
   /** Moves the clocks past the challenge window of the batch that has the withdrawal. */
   async function passWindow({ index }: Exit): Promise<void> {
-    await until("the withdrawal is posted", () => layer2.sequencer.proof(index, "posted"));
+    await until("the withdrawal is posted", () => layer2.sequencer.proof(index, "posted"), PATIENT);
     await local.wait((await deployment.rollup?.rollup.CHALLENGE_SECONDS()) ?? 0n);
   }
 });

@@ -6,7 +6,7 @@ import { BigIntEvm } from "../../../sdk/rules/engine/bigIntEvm";
 import { WasmEvm, type WebAssemblyApi } from "../../../sdk/rules/engine/wasmEvm";
 import { createRulesEvm } from "../../../sdk/rules/evmRules";
 import { HOSTILE_CODES } from "../../support/games/gameRules";
-import { operationCount } from "../../support/operationCount";
+import { operationCount, scaled } from "../../support/operationCount";
 import { Random } from "../../support/random";
 import { assemble } from "../../support/assemble";
 import { EvmComparison } from "../../support/rulesEvm/comparison";
@@ -62,7 +62,7 @@ describe("The EVM for rules", () => {
     const [wasm, twin] = [await WasmEvm.create(), new BigIntEvm()];
     const random = new Random(SEED);
     const code = assemble(`${ALL_CALCULATIONS} ${toBeHex(32 * CALCULATIONS.length, 2)} PUSH0 RETURN`);
-    for (let count = operationCount(3_000); count > 0; count--) {
+    for (let count = scaled(250, 3_000); count > 0; count--) {
       const data = concat([hardWord(random), hardWord(random), hardWord(random)]);
       const [result, expected] = [wasm, twin].map((evm) => evm.run(code, getBytes(data), CALL_GAS).output);
       expect(hexlify(result as Uint8Array), data).to.equal(hexlify(expected as Uint8Array));
