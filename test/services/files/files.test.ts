@@ -1,101 +1,32 @@
-import { once } from "node:events";
-import { readFileSync, rmSync } from "node:fs";
-import { get, type IncomingMessage } from "node:http";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import fastify, { type FastifyInstance } from "fastify";
-import { freePort } from "../../../devnet/nodes/nodes";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
+import { BLOCK_BYTES, type FileId } from "../../../protocol/files/cid";
 import { boardHeaders } from "../../../protocol/game/tableProtocol";
 import { gameUri } from "../../../protocol/game/versions";
-import { registerErrorHandlers } from "../../../runtime/http/httpError";
-import { systemClock } from "../../../runtime/systemClock";
-import { LARGE_DOWNLOADS } from "../../../services/files/allowance";
-import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
-import { buildFiles } from "../../../services/files/filesApi";
-import { FileServer } from "../../../services/files/fileServer";
-import { diskBucket } from "../../../services/files/store/diskBucket";
-import { addGameRoutes } from "../../../services/web/gameRoutes";
+import type { FilesConfig } from "../../../services/files/filesConfig";
+import { SITE, UNREADABLE, gameOf, startGameFilesSite, type GameFilesSite } from "../../support/scenes/gameFilesScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/until";
-
-const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
-const SITE = "https://play.example";
-const UNREADABLE = "no UTF-8";
-const ignore = async () => undefined;
-const LOG = { error: ignore, warn: ignore, info: ignore };
-
-/** A game whose board has so many bytes of one pattern. */
-function gameOf(size: number, fill: number | string = 60, picture: Uint8Array = PICTURE) {
-  const board = Buffer.alloc(size, fill);
-  const content = {
-    name: "Game",
-    line: "A line.",
-    picture: fileIdOf(picture),
-    board: fileIdOf(board),
-    tables: [{ seats: 2, moves: 9 }],
-  };
-  const manifest = Buffer.from(JSON.stringify(content));
-  return { manifest, board, picture, cid: fileIdOf(manifest).cid };
-}
 
 describe("The files of games, through a site", () => {
   let [uris, directory, origin] = [new Map<number, string>(), "", ""];
   /** The indexer's response to every request for versions. */
   let versions: object = [];
-  const servers: FastifyInstance[] = [];
+  let site: GameFilesSite | undefined;
 
   async function start(config: Partial<FilesConfig> = {}): Promise<void> {
     await stop();
-    const registry = {
-      uriOf: async (id: number) =>
-        uris.get(id) === UNREADABLE ? Promise.reject(new Error(UNREADABLE)) : (uris.get(id) ?? ""),
-      rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
-    };
-    const world = { sceneAt: ignore, holds: async () => false, creationOf: ignore, listingOf: ignore };
-    const chain = { ...registry, ...world, pledgeOf: async () => 0n };
-    const indexer = {
-      lists: async () => ({ parcels: [], creations: [], listings: [] }),
-      blocked: async () => [],
-      grid: async () => [],
-    };
-    const ports = { bucket: diskBucket(directory), indexer, chain, clock: systemClock, log: LOG };
-    const files = buildFiles(await FileServer.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
-    const web = fastify({ forceCloseConnections: true });
-    registerErrorHandlers(web, LOG);
-    const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
-    const port = await freePort();
-    const versionServer = fastify({ forceCloseConnections: true }).get("/api/versions", async () => versions);
-    await addGameRoutes(web, {
-      indexer: await versionServer.listen({ host: "127.0.0.1", port: 0 }),
-      ...{ origin: SITE, filesOrigin: `http://127.0.0.1:${port}` },
-      appDirectory: directory,
-      files: await files.listen({ host: "127.0.0.1", port: 0 }),
-      network,
-    });
-    origin = await web.listen({ host: "127.0.0.1", port });
-    servers.push(web, files, versionServer);
+    site = await startGameFilesSite({ directory, uris, versions: () => versions }, config);
+    origin = site.origin;
   }
   async function stop(): Promise<void> {
-    for (const server of servers.splice(0)) await server.close();
+    await site?.stop();
+    site = undefined;
   }
-  const put = async (id: number, body: Uint8Array, cid = fileIdOf(body).cid): Promise<number> =>
-    (
-      await fetch(`${origin}/files/${cid}?game=${id}`, {
-        method: "PUT",
-        body,
-        headers: { "content-type": "application/octet-stream" },
-      })
-    ).status;
-  async function publish(
-    id: number,
-    { cid, manifest, picture, board }: ReturnType<typeof gameOf>,
-    firstId?: number,
-  ): Promise<number[]> {
-    uris.set(id, gameUri(cid, firstId));
-    return [await put(id, manifest), await put(id, picture), await put(id, board)];
-  }
+  const put: GameFilesSite["put"] = (...args) => site!.put(...args);
+  const publish: GameFilesSite["publish"] = (...args) => site!.publish(...args);
   const read = async <Value>(path: string) => (await (await fetch(origin + path)).json()) as Value;
   const has = async (file: Uint8Array): Promise<boolean> =>
     (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
@@ -166,26 +97,15 @@ describe("The files of games, through a site", () => {
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
   });
 
-  it("serves a board of 64 MB by block while its unread downloads are at their limit, and rejects a larger one", async () => {
-    await start({ requestsPerSecond: 100_000 });
-    const game = gameOf(64_000_000, "abcdefg");
-    expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
-    const larger = Buffer.from(`${game.manifest}`.replace("64000000", "64000001"));
-    uris.set(2, gameUri(fileIdOf(larger).cid));
-    expect(await put(2, larger)).to.equal(422);
-
-    const url = `${origin}/files/${fileIdOf(game.board).cid}`;
-    const open = async () => ((await once(get(url, { agent: false }), "response")) as [IncomingMessage])[0];
-    const unread = await Promise.all(Array.from({ length: LARGE_DOWNLOADS.perClient + 1 }, open));
-    expect(unread.map(({ statusCode }) => statusCode).filter((status) => status !== 200)).to.deep.equal([503]);
-    const leaf = game.board.subarray(0, 2 ** 20);
-    const block = await fetch(`${origin}/ipfs/${fileIdOf(leaf).cid}?gzip`);
-    expect(block.headers.get("content-encoding")).to.equal("gzip");
-    expect(leaf.equals(Buffer.from(await block.arrayBuffer()))).to.equal(true);
-    for (const response of unread) response.destroy();
-    await until("the board is downloaded completely", async () =>
-      game.board.equals(Buffer.from(await (await fetch(url)).arrayBuffer())),
-    );
+  it("accepts a manifest whose board has 64 MB, and rejects one whose board is larger", async () => {
+    const manifest = JSON.parse(`${gameOf(BLOCK_BYTES + 1).manifest}`) as { readonly board: FileId };
+    const putWithBoardOf = (id: number, size: number): Promise<number> => {
+      const changed = Buffer.from(JSON.stringify({ ...manifest, board: { ...manifest.board, size } }));
+      uris.set(id, gameUri(fileIdOf(changed).cid));
+      return put(id, changed);
+    };
+    expect(await putWithBoardOf(1, 64_000_000)).to.equal(200);
+    expect(await putWithBoardOf(2, 64_000_001)).to.equal(422);
   });
 
   it("lists a game only with the manifest that the operator has named, and keeps the board of running tables [FILES-4, FILES-5]", async () => {

@@ -1,4 +1,4 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id, solidityPackedKeccak256 } from "ethers";
 import { ethers } from "hardhat";
@@ -35,19 +35,16 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   };
 
   before(async () => {
-    scene = await easScene(await loadFixture(deployHome));
+    scene = await easScene(await deployHome());
     endpoint = await startInProcessEndpoint((method, result) => {
       if (method === "eth_getLogs") servedLogs += JSON.stringify(result);
       if (method === "eth_call" && rejectedText && `${result}`.includes(Buffer.from(rejectedText).toString("hex")))
         throw new Error("out of gas");
       return result;
     });
-    indexer = await runIndexer(
-      [{ name: "home", deploymentFile: scene.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }],
-      {
-        pollMs: 10,
-      },
-    );
+    indexer = await runIndexer([
+      { name: "home", deploymentFile: scene.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
+    ]);
   });
   after(async () => {
     await indexer.stop();

@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
@@ -20,6 +21,10 @@ import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/en
 import { Layer2, commit, type RollupFixture } from "../../support/layer2/rollup";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 import { LANE, messagesEvidence, signedRotation } from "../../support/contracts/validators";
+import { expectDeepEqual } from "../../support/expectDeepEqual";
+import { scaled } from "../../support/operationCount";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 describe("The index of a whole home chain", () => {
   let deployment: Deployment;
@@ -31,7 +36,7 @@ describe("The index of a whole home chain", () => {
   const caughtUp = async () => indexer.reached(await ethers.provider.getBlockNumber());
 
   before(async () => {
-    deployment = await loadFixture(deployRunningHome);
+    deployment = await deployRunningHome();
     endpoint = await startInProcessEndpoint((method, result, [filter]) => {
       // The deployment has far more contracts, so every test also shows that the indexer divides its filter.
       if (method === "eth_getLogs" && [(filter as { address: unknown }).address].flat().length > 10)
@@ -62,19 +67,60 @@ describe("The index of a whole home chain", () => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");
     });
-    const chain = {
-      name: "home",
-      deploymentFile: deployment.deploymentFile,
-      rpcUrls: [capped.url],
-      finality: "latest",
+    const { contracts } = deployment.deploymentFile;
+    const { Gateway, ValidatorRegistry, COSToken } = contracts;
+    const deploymentFile = {
+      ...deployment.deploymentFile,
+      contracts: scaled<object>({ Gateway, ValidatorRegistry, COSToken }, contracts),
     };
-    const other = await runIndexer([chain], { pollMs: 10 });
+    async function eventsFrom({ url }: InProcessEndpoint): Promise<readonly api.IndexedEvent[]> {
+      const other = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [url], finality: "latest" }]);
+      try {
+        await other.reached(await ethers.provider.getBlockNumber());
+        return (await other.get<api.Page<api.IndexedEvent>>("/events?limit=100")).rows;
+      } finally {
+        await other.stop();
+      }
+    }
+    const events = await eventsFrom(capped).finally(() => capped.stop());
+    const blocks = new Set(events.map(({ block }) => block));
+    expect(blocks.size, "a block has several logs").to.be.below(events.length);
+    expectDeepEqual(events, await eventsFrom(endpoint));
+  });
+
+  it("stores each block once if another indexer stores it while this one reads it [INDEXER-2]", async () => {
+    let isReading = false;
+    let mayContinue = false;
+    const slow = await startInProcessEndpoint(async (method, result) => {
+      if (method !== "eth_getLogs") return result;
+      isReading = true;
+      await until("the other indexer has stored the blocks", () => mayContinue);
+      return result;
+    });
+    const { Gateway, COSToken } = deployment.deploymentFile.contracts;
+    const deploymentFile = { ...deployment.deploymentFile, contracts: { Gateway, COSToken } };
+    const store = { sqlite: join(temporaryFolder("index-"), "shared.sqlite") };
+    const start = ({ url }: InProcessEndpoint) =>
+      runIndexer([{ name: "home", deploymentFile, rpcUrls: [url], finality: "latest" }], { store });
+    const contentOf = async (of: RunningIndexer) => [await of.get("/events?limit=100"), await of.get("/tokens")];
+
+    const late = await start(slow);
     try {
-      await other.reached(await ethers.provider.getBlockNumber());
-      expect(await other.get("/events?limit=100")).to.deep.equal(await indexer.get("/events?limit=100"));
+      await until("the late indexer reads logs", () => isReading);
+      const first = await start(endpoint);
+      const stored = await first
+        .reached(await ethers.provider.getBlockNumber())
+        .then(() => contentOf(first))
+        .finally(() => first.stop());
+      mayContinue = true;
+      await ethers.provider.send("evm_mine", []);
+      await late.reached(await ethers.provider.getBlockNumber());
+      expectDeepEqual(await contentOf(late), stored);
+      expect(late.warnings.filter((line) => !line.includes('"retriable":true'))).to.deep.equal([]);
     } finally {
-      await other.stop();
-      await capped.stop();
+      mayContinue = true;
+      await late.stop();
+      await slow.stop();
     }
   });
 

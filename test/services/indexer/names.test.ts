@@ -1,4 +1,3 @@
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
@@ -18,7 +17,7 @@ describe("The index of names", () => {
   }
 
   before(async () => {
-    deployment = await loadFixture(deployHome);
+    deployment = await deployHome();
     [ada, bob] = (await ethers.getSigners()).slice(-2).map(({ address }) => address.toLowerCase()) as [string, string];
     await buyName(deployment, "billy", ada);
     await buyName(deployment, "bi1ly", bob);

@@ -1,5 +1,5 @@
 import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
-import { impersonateAccount, loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MaxUint256, ZeroAddress, id as digestOfText, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
@@ -48,7 +48,7 @@ describe("The index of the world", () => {
   }
 
   before(async () => {
-    deployment = await loadFixture(deployHome);
+    deployment = await deployHome();
     [world, files] = [deployment.world!, deployment.files!];
     [ada, bob] = (await ethers.getSigners()).slice(-2) as [HardhatEthersSigner, HardhatEthersSigner];
     arbiter = await ethers.getSigner(deployment.parameters.multisig);

@@ -34,6 +34,7 @@ import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { until } from "../../support/until";
 import { running } from "../../tasks/support";
 
+const POLL_MS = 150;
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
 /** An address gets three gifts, and all together fifteen. */
@@ -72,7 +73,8 @@ describe("The sponsor", () => {
   }
   const restart = (changes = {}) => sponsor.stop().then(() => start(changes));
 
-  const details = (): string => warnings.slice(-3).join("");
+  /** The options of a wait for the sponsor. */
+  const WAIT = { minPause: POLL_MS, details: () => warnings.slice(-3).join("") };
 
   /** Returns the code of the sponsor's answer. */
   async function post(name: string, body: object, from = `10.1.${clients >> 8}.${clients & 255}`): Promise<string> {
@@ -108,11 +110,9 @@ describe("The sponsor", () => {
   }
   const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
   const filled = (exit: Exit) =>
-    until("the sponsor advances the withdrawal", async () => (await client.fillOf(exit)).payer === key.address, {
-      details,
-    });
+    until("the sponsor advances the withdrawal", async () => (await client.fillOf(exit)).payer === key.address, WAIT);
   const claimed = (exit: Exit) =>
-    until("the sponsor claims the withdrawal", async () => (await client.fillOf(exit)).claimed, { details });
+    until("the sponsor claims the withdrawal", async () => (await client.fillOf(exit)).claimed, WAIT);
 
   before(async () => {
     const { deployment: deployed, file } = await running();
@@ -135,7 +135,7 @@ describe("The sponsor", () => {
     signer = await startRemoteSigner(key);
     chains = [hardhatChain(file, endpoint.url)];
     site = siteOf({
-      ...{ chains, stake: 0.1, pollMs: 20, peers: {} },
+      ...{ chains, stake: 0.1, pollMs: POLL_MS, peers: {} },
       sequencer: await relay.listen({ host: "127.0.0.1", port: 0 }),
       sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: signer.source },
     });
@@ -151,14 +151,14 @@ describe("The sponsor", () => {
     await until(
       "the sponsor reports its low balance",
       async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`),
-      { details },
+      WAIT,
     );
     expect(await post("fund", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
     await setBalance(key.address, parseEther("100"));
     await restart();
-    await until("the sponsor deposits into the vault", async () => (await vault.heldOf(0)) > 0n, { details });
+    await until("the sponsor deposits into the vault", async () => (await vault.heldOf(0)) > 0n, WAIT);
     await restart();
-    await until("the sponsor is ready", async () => (await readiness()).ready, { details });
+    await until("the sponsor is ready", async () => (await readiness()).ready, WAIT);
     expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([
       15n * GIFT + GWEI,
       [1n],
@@ -232,9 +232,11 @@ describe("The sponsor", () => {
     const ada = await guest();
     await sponsor.stop();
     const [large, small] = [await withdraw(ada, "0.4"), await withdraw(ada, "0.3")];
-    await until("the small withdrawal is posted", async () => (await api.proof(small.index, "posted")) !== undefined, {
-      details,
-    });
+    await until(
+      "the small withdrawal is posted",
+      async () => (await api.proof(small.index, "posted")) !== undefined,
+      WAIT,
+    );
     await start();
     await filled(large);
     await filled(await withdraw(ada, "0.05"));
@@ -267,21 +269,19 @@ describe("The sponsor", () => {
     expect(await progressOf(ada)).to.include({ won: 0, pending: 1 });
     await bob.account.play(session, 1, new Uint8Array());
     await bob.account.settle(session);
-    await until("Ada's win counts for the quest", async () => (await progressOf(ada))?.won === 1, { details });
+    await until("Ada's win counts for the quest", async () => (await progressOf(ada))?.won === 1, WAIT);
     await restart();
     expect(await assets.balanceOf(ada.signer.address, item)).to.equal(0n);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
     await until(
       "Ada receives the quest's item",
       async () => (await assets.balanceOf(ada.signer.address, item)) === 1n,
-      { details },
+      WAIT,
     );
     expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
 
     // The player has never had BNB on layer 1, and deposits the reward with the gas that came with it.
-    await until("Ada receives gas", async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n, {
-      details,
-    });
+    await until("Ada receives gas", async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n, WAIT);
     const given = await ethers.provider.getBalance(ada.signer.address);
     const player = await ethers.getImpersonatedSigner(ada.signer.address);
     const gasPrice = BigInt(await ethers.provider.send("eth_gasPrice"));
@@ -322,7 +322,7 @@ describe("The sponsor", () => {
     await until(
       "the sponsor agrees to force the move",
       async () => (await post("forces", await move(ada, 0, 4))) === "OK",
-      { details },
+      WAIT,
     );
     const witness = new PostedApi({ origin: sponsor.url, fetcher: fetch }, "sponsor");
     expect((await (await witness.table(session))?.whole())?.players[1]).to.deep.equal(seen.players[1]);
@@ -345,12 +345,12 @@ describe("The sponsor", () => {
     await until(
       "the forced move is executed",
       async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n,
-      { details },
+      WAIT,
     );
     await until(
       "the forced transfer is executed",
       async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n,
-      { details },
+      WAIT,
     );
     expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
 
@@ -363,7 +363,7 @@ describe("The sponsor", () => {
     await until(
       "the illegal move is rate-limited",
       async () => (await post("forces", { signed: illegal })) === "RATE_LIMITED",
-      { details },
+      WAIT,
     );
 
     // The row of the first withdrawal is still there.
@@ -379,12 +379,12 @@ describe("The sponsor", () => {
     await until(
       "the sponsor agrees to force the next transaction",
       async () => (await post("forces", { signed })) === "OK",
-      { details },
+      WAIT,
     );
     await until(
       "the next forced transaction is executed",
       async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n,
-      { details },
+      WAIT,
     );
   });
 
@@ -409,21 +409,19 @@ describe("The sponsor", () => {
     await until(
       "the sponsor agrees to force the transaction",
       async () => (await post("forces", { signed: hexlify(signed) })) === "OK",
-      { details },
+      WAIT,
     );
     expect(await spent()).to.be.above(0n);
     expect(
-      await until("the forced transaction has a receipt", () => api.receipt(ethers.keccak256(signed)), { details }),
+      await until("the forced transaction has a receipt", () => api.receipt(ethers.keccak256(signed)), WAIT),
     ).to.include({ nonce: 0n });
     await until(
       "the sponsor refuses to force the transaction again",
       async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE",
-      { details },
+      WAIT,
     );
     await db.updateTable("sponsor_forces").set({ due_at: 0n }).execute();
-    await until("the charge is refunded", async () => (await spent()) === 0n, { details }).finally(() =>
-      engine.close(),
-    );
+    await until("the charge is refunded", async () => (await spent()) === 0n, WAIT).finally(() => engine.close());
   });
 
   it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
@@ -445,7 +443,7 @@ describe("The sponsor", () => {
       await post("names", await nameRequest("ada", ada)),
       await post("names", await nameRequest("eve", ada)),
     ]).to.deep.equal(["OK", "HAS_NAME"]);
-    await until("Ada has her name", async () => (await names.primaryOf(ada.address)) === "ada.dice.cos", { details });
+    await until("Ada has her name", async () => (await names.primaryOf(ada.address)) === "ada.dice.cos", WAIT);
     const rejected = [
       await nameRequest("eve", ada),
       await nameRequest("ada", bob),
@@ -486,9 +484,9 @@ describe("The sponsor", () => {
     };
     await start();
     const spending = db.selectFrom("sponsor_spending").select("gwei").where("purpose", "=", "reverts");
-    const { gwei } = await until("the revert's cost is recorded", () => spending.executeTakeFirst(), {
-      details,
-    }).finally(() => engine.close());
+    const { gwei } = await until("the revert's cost is recorded", () => spending.executeTakeFirst(), WAIT).finally(() =>
+      engine.close(),
+    );
     expect(warnings.join()).to.include("fast withdrawal reverted");
     await restart({ dailyGas: (gwei - 1n) * GWEI });
     expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({ max: "0" });

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, parseEther, toQuantity } from "ethers";
 import { artifacts, ethers } from "hardhat";
@@ -36,7 +36,7 @@ describe("The start of a site", () => {
   let now: number;
 
   beforeEach(async () => {
-    fixture = await running();
+    fixture = await loadFixture(running);
     now = Math.floor(Date.now() / 1_000);
     // Hardhat serves no blobs.
     endpoint = await startInProcessEndpoint((method, result, [tag]) =>

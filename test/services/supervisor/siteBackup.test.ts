@@ -38,6 +38,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
 import { running, type TasksFixture } from "../../tasks/support";
 
+const POLL_MS = 150;
 const BOARD = Buffer.alloc(BLOCK_BYTES + 1, "<p>board");
 const PICTURE = fileIdOf(Buffer.from("picture"));
 const MANIFEST = Buffer.from(
@@ -81,7 +82,7 @@ describe("A site's backup", () => {
     const place = async (settings = {}) => ({ port: await freePort(), ...settings });
     const sender = { keystore: "sponsor.json", passwordFile: "sponsor.password" };
     const settings = {
-      ...{ chains: [hardhatChain(fixture.file, rpcUrl)], stake: 0.1, pollMs: 20, peers: {} },
+      ...{ chains: [hardhatChain(fixture.file, rpcUrl)], stake: 0.1, pollMs: POLL_MS, peers: {} },
       games: Object.fromEntries(GAMES.map((game) => [game, 1])),
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
@@ -127,6 +128,7 @@ describe("A site's backup", () => {
       });
     }
     await until("the sponsor is ready", async () => (await fetch(`${urlOf(site.sponsor.relayer.api)}/ready`)).ok, {
+      minPause: POLL_MS,
       details: () => warnings.slice(-5).join(""),
     });
     return { api: new SequencerApi(layer2.url, fetch), relay: relay.origin };
@@ -172,6 +174,7 @@ describe("A site's backup", () => {
     await until(
       "the transfer is posted",
       async () => !["pending", "included"].includes((await api.receipt(sent!.hash))!.status),
+      { minPause: POLL_MS },
     );
     await stopAll();
     expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);

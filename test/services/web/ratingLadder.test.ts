@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import { RatingLadder } from "../../../services/web/lobby/ratingLadder";
+import { expectDeepEqual } from "../../support/expectDeepEqual";
 
 interface Player {
   readonly id: number;
@@ -35,7 +36,7 @@ describe("The rating ladder", () => {
     const pools = fc.array(fc.nat(30), { maxLength: 60, size: "max" });
     const property = fc.property(pools, fc.integer({ min: 1, max: 7 }), fc.nat(35), (ratings, opponents, range) => {
       const players = ratings.map((rating, id) => ({ id, rating }));
-      expect(matchAll(players, opponents, range)).to.deep.equal(matchByModel(players, opponents, range));
+      expectDeepEqual(matchAll(players, opponents, range), matchByModel(players, opponents, range));
     });
     fc.assert(property, { numRuns: 500 });
   });

@@ -27,7 +27,7 @@ import { temporaryFolder } from "../temporaryFolder";
 /** Index of the account that the deployment admits as sequencer. */
 const SEQUENCER = 8;
 const CHAIN_ID = 31_337n;
-const POLL_MS = 20;
+const POLL_MS = 100;
 const GWEI = 10n ** 9n;
 
 /** A sequencer in this process, for a deployment on Hardhat's chain, using the chain's clock. It has posted batch 1. */
@@ -61,13 +61,15 @@ export async function startLayer2(
   const clock: Clock = { ...systemClock, now: () => Date.now() + ahead };
 
   const chain = { chainId: CHAIN_ID, endpoints: [endpoint.url] };
-  const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest", ...reading });
+  // All loops share one read of the final block per poll.
+  const polling = { pollMs: POLL_MS, maxPeriodMs: POLL_MS, contracts: () => [], clock };
+  const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest", polling, ...reading });
   const fees = { maxGasPrice: 100n * GWEI };
   const signer = accountOf(SEQUENCER);
   const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const startBlock = BigInt(deploymentFile.contracts.Rollup?.block ?? 0);
-  const recovery = SignatureWorkers.start(2);
+  const recovery = SignatureWorkers.start(1);
   const shared = {
     startBlock,
     pollMs: POLL_MS,
@@ -96,7 +98,7 @@ export async function startLayer2(
   const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
   working.catch(() => undefined);
   const hasPosted = async (): Promise<boolean> => (await contracts.rollup.head()).number > 0n;
-  await Promise.race([working, until("the first batch is posted", hasPosted)]);
+  await Promise.race([working, until("the first batch is posted", hasPosted, { minPause: POLL_MS })]);
   await until("the sequencer accepts transactions", () => isTaking(sequencer.sequencer));
   return {
     url: `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`,

@@ -13,7 +13,8 @@ import { expectDeepEqual } from "../expectDeepEqual";
 import { temporaryFolder } from "../temporaryFolder";
 import { until } from "../until";
 
-const POLL_MS = 50;
+/** An indexer sends several requests per poll even if nothing has changed, so a shorter interval wastes CPU time. */
+const POLL_MS = 100;
 
 export interface ChainSettings extends Readonly<Record<string, unknown>> {
   readonly name: string;
@@ -65,6 +66,7 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
       return response.ok && Boolean(isWanted(body as Value));
     };
     await until(condition, hasResponded, {
+      minPause: config.pollMs / 2,
       details: () => `${path} returns ${JSON.stringify(body)}: ${warnings.at(-1)}`,
     });
     return get(path);

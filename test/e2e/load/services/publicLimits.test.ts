@@ -1,0 +1,36 @@
+import { expect } from "chai";
+import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../../../runtime/chain/endpoints/visitorRpc";
+import type { Closable } from "../../../../runtime/lifecycle";
+import { sharedEndpointWarnings } from "../../../../services/supervisor/siteFindings";
+import { FLOODS, startSite, times } from "../../../support/scenes/publicSite";
+
+describe("A site's public limits under load", () => {
+  const closables: Closable[] = [];
+  afterEach(async () => {
+    for (const { close } of closables.splice(0)) await close();
+  });
+
+  it("sends the calls that visitors cause only to their endpoint, within each service's share [WEB-4]", async () => {
+    const [totalCallsPerSecond, began] = [20, performance.now()];
+    const started = await startSite(closables, { web: { totalCallsPerSecond } });
+    const { calls, from, site } = started;
+    for (const [service, floodOf] of Object.entries(FLOODS)) {
+      const perSecond = (totalCallsPerSecond * RPC_PERCENT[service as keyof typeof RPC_PERCENT]) / 100;
+      const [ask, before] = [floodOf(started), calls.visitors];
+      await Promise.all(times(160, (n) => ask(from(n % 20, n), n)));
+      const share = perSecond * (RPC_BURST_SECONDS + (performance.now() - began) / 1_000);
+      expect(calls.visitors - before, service).to.be.within(perSecond * (RPC_BURST_SECONDS / 2), share);
+      expect(calls.own, service).to.equal(0);
+    }
+    expect(sharedEndpointWarnings(site)).to.deep.equal([]);
+  });
+
+  it("keeps the total without an endpoint for visitors, and doctor warns [WEB-4]", async () => {
+    const began = performance.now();
+    const started = await startSite(closables, { hasVisitorUrl: false, web: { totalCallsPerSecond: 20 } });
+    await Promise.all(times(200, (n) => FLOODS.indexer?.(started)(started.from(n % 40), n)));
+    const seconds = RPC_BURST_SECONDS + (performance.now() - began) / 1_000;
+    expect(started.calls.own).to.be.within(1, (20 * RPC_PERCENT.indexer * seconds) / 100);
+    expect(sharedEndpointWarnings(started.site)).to.have.length(1);
+  });
+});
