@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, parseEther, toQuantity } from "ethers";
-import { artifacts, ethers } from "hardhat";
+import { artifacts, ethers, network } from "hardhat";
 import { freePort } from "../../../devnet/nodes/nodes";
+import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { GAMES } from "../../../protocol/api/siteNetwork";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { describeNetwork } from "../../../services/supervisor/describeNetwork";
@@ -16,7 +17,9 @@ import { siteFacts } from "../../../services/supervisor/siteFacts";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import { statusFindings } from "../../../services/supervisor/siteFindings";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { listenForRpc } from "../../support/endpoints/loopback";
 import { accountOf } from "../../support/localAccounts";
+import { scaled } from "../../support/operationCount";
 import { startLayer2 } from "../../support/scenes/layer2";
 import { startRemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
@@ -25,6 +28,9 @@ import { running, type TasksFixture } from "../../tasks/support";
 
 /** The account that the fixture admits. */
 const SEQUENCER = accountOf(8);
+const REGISTER_GAME = GAME_REGISTRY.getFunction("registerGame").selector;
+/** A registration scans the game's code, and an estimate replays that many times. Only a full run makes that estimate. */
+const REGISTRATION_GAS = scaled(8_000_000, undefined);
 const { signal } = new AbortController();
 
 describe("The start of a site", () => {
@@ -38,12 +44,14 @@ describe("The start of a site", () => {
   beforeEach(async () => {
     fixture = await loadFixture(running);
     now = Math.floor(Date.now() / 1_000);
-    // Hardhat serves no blobs.
-    endpoint = await startInProcessEndpoint((method, result, [tag]) =>
-      method === "eth_getBlockByNumber" && tag === "latest"
-        ? { ...(result as object), timestamp: toQuantity(now), excessBlobGas: null }
-        : result,
-    );
+    endpoint = await listenForRpc(async ({ method, params }) => {
+      const isRegistration = method === "eth_estimateGas" && JSON.stringify(params).includes(REGISTER_GAME);
+      if (isRegistration && REGISTRATION_GAS !== undefined) return toQuantity(REGISTRATION_GAS);
+      const result: unknown = await network.provider.send(method, [...params]);
+      if (method !== "eth_getBlockByNumber" || params[0] !== "latest") return result;
+      // Hardhat serves no blobs.
+      return { ...(result as object), timestamp: toQuantity(now), excessBlobGas: null };
+    });
     await setBalance(sponsor.address, parseEther("1"));
   });
   afterEach(() => endpoint.stop());
