@@ -9,7 +9,7 @@ import { bodyOf, type Layer2, type PostedBatch } from "./rollup";
  * move, a transfer that is refused, and an exit of 30 (leaf 7).
  */
 export async function postPlayedBatches(layer2: Layer2): Promise<readonly [PostedBatch, PostedBatch]> {
-  const game = await deployPureRules("TicTacToe");
+  const game = await deployPureRules("TicTacToe", layer2.fixture.admin);
   for (const number of [1, 2]) await layer2.deposit(number, 100n);
   await layer2.enqueue({
     kind: "ListGame",
