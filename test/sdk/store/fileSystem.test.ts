@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { nodeFileSystem, syncFolder, type FileSystem } from "../../../sdk/store/fileSystem";
+import { errorOf } from "../../support/expectError";
 
 /** Returns a file system on which flushing fails with an error code. */
 function failingWith(code: string): FileSystem {
@@ -20,6 +21,7 @@ describe("syncFolder", () => {
   });
 
   it("rejects if the disk reports an error", async () => {
-    await expect(syncFolder(failingWith("EIO"), "folder")).to.be.rejectedWith("EIO");
+    const error = await errorOf(syncFolder(failingWith("EIO"), "folder"), Error);
+    expect(error).to.have.property("code", "EIO");
   });
 });
