@@ -17,6 +17,8 @@ export const TEST_HEAP_FLAGS = [
 export const TEST_ENVIRONMENT = {
   // By default, freed memory returns to the operating system after 10 ms, and must be zeroed again for the next call.
   MIMALLOC_PURGE_DELAY: "2000",
+  // Large blocks would stay ten times as long.
+  MIMALLOC_ARENA_PURGE_MULT: "1",
   // Requests run on changing threads. Without a limit, each of them would keep the memory of its largest request.
   MIMALLOC_TARGET_SEGMENTS_PER_THREAD: "2",
 } as const;

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { deploy } from "../../../deploy/deployment";
+import { LIVE_GAMES } from "../../../deploy/parameters/games";
 import { homeParameters, optionsFor, parts, startValidators } from "../../support/scenes/deployment";
 
 /** The home chain in operation, in the schedule's first phase, with COS for the user. */
@@ -10,7 +11,9 @@ async function running() {
   const parameters = await homeParameters();
   if (parameters.token === undefined) throw new Error("not the home chain");
   const release = { ...parameters.token.release, start: BigInt(await time.latest()) };
-  const deployment = await deploy(await optionsFor({ ...parameters, token: { ...parameters.token, release } }));
+  // Without the sample games, which the registry would reject if they were instrumented for coverage.
+  const options = await optionsFor({ ...parameters, token: { ...parameters.token, release }, games: LIVE_GAMES });
+  const deployment = await deploy(options);
   await startValidators(deployment);
   const { delegation, liveness, token } = deployment;
   if (delegation === undefined || liveness === undefined || token === undefined) throw new Error("not the home chain");
