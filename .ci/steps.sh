@@ -38,9 +38,20 @@ install_programs() {
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
 
-# Prints the sum of Mocha's closing lines of one kind, such as "12 passing".
+# Prints the sum of Mocha's closing lines of one kind in a log, such as "12 passing".
 count_tests() {
-  awk -v kind="$1" '$1 ~ /^[0-9]+$/ && $2 == kind { sum += $1 } END { print sum + 0 }' "$output/log"
+  awk -v kind="$1" '$1 ~ /^[0-9]+$/ && $2 == kind { sum += $1 } END { print sum + 0 }' "$2"
+}
+
+# Fails if a test step's log reports a failing test or no passing test. The exit code is not enough, because it is 0 if
+# no test was found, and Hardhat exits with the number of failures, which wraps around at 256.
+check_report() {
+  if [ "$1" != test ] && [ ! -d "test/e2e/$1" ]; then return 0; fi
+  if [ "$(count_tests failing "$2")" -gt 0 ]; then return 1; fi
+  if [ "$(count_tests passing "$2")" -eq 0 ]; then
+    echo "The step \"$1\" reported no passing tests."
+    return 1
+  fi
 }
 
 # Runs the named steps one after another, and prints a summary. A step that fails does not stop the later ones, unless
@@ -54,7 +65,10 @@ run_steps() {
   for name in "$@"; do
     echo "==> $name"
     local result=ok
-    { time step "$name" 2>&1 | tee -a "$output/log"; } 2>"$output/time" || result=FAILED
+    { time step "$name" 2>&1 | tee "$output/colored"; } 2>"$output/time" || result=FAILED
+    # Remove the color codes, which Mocha prints if `FORCE_COLOR` is set.
+    LC_ALL=C sed $'s/\033\\[[0-9;]*m//g' "$output/colored" | tee -a "$output/log" >"$output/plain"
+    check_report "$name" "$output/plain" || result=FAILED
     echo "$name $result $(tail -n 1 "$output/time")" >>"$output/steps"
     if [ "$result" = ok ]; then continue; fi
     status=1
@@ -69,6 +83,6 @@ run_steps() {
     { printf row, $1, $2, $3 + $4, $5; cpu += $3 + $4; real += $5 }
     END { printf row, "total", "", cpu, real }' "$output/steps"
   if [ -n "${notice:-}" ]; then echo "$notice"; fi
-  echo "$(count_tests passing) passed, $(count_tests failing) failed"
+  echo "$(count_tests passing "$output/log") passed, $(count_tests failing "$output/log") failed"
   return "$status"
 }
