@@ -135,7 +135,10 @@ describe("The sponsor", () => {
     signer = await startRemoteSigner(key);
     chains = [hardhatChain(file, endpoint.url)];
     site = siteOf({
-      ...{ chains, stake: 0.1, pollMs: POLL_MS, peers: {} },
+      chains,
+      stake: 0.1,
+      pollMs: POLL_MS,
+      peers: {},
       sequencer: await relay.listen({ host: "127.0.0.1", port: 0 }),
       sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: signer.source },
     });

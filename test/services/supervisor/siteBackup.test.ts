@@ -82,7 +82,10 @@ describe("A site's backup", () => {
     const place = async (settings = {}) => ({ port: await freePort(), ...settings });
     const sender = { keystore: "sponsor.json", passwordFile: "sponsor.password" };
     const settings = {
-      ...{ chains: [hardhatChain(fixture.file, rpcUrl)], stake: 0.1, pollMs: POLL_MS, peers: {} },
+      chains: [hardhatChain(fixture.file, rpcUrl)],
+      stake: 0.1,
+      pollMs: POLL_MS,
+      peers: {},
       games: Object.fromEntries(GAMES.map((game) => [game, 1])),
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),

@@ -68,7 +68,8 @@ export async function startGameFilesSite(
   const versionServer = fastify({ forceCloseConnections: true }).get("/api/versions", async () => versions());
   await addGameRoutes(web, {
     indexer: await versionServer.listen({ host: "127.0.0.1", port: 0 }),
-    ...{ origin: SITE, filesOrigin: `http://127.0.0.1:${port}` },
+    origin: SITE,
+    filesOrigin: `http://127.0.0.1:${port}`,
     appDirectory: directory,
     files: await files.listen({ host: "127.0.0.1", port: 0 }),
     network,

@@ -30,8 +30,16 @@ import { temporaryFolder } from "../temporaryFolder";
 
 export const CONTRACT = `0x${"cc".repeat(20)}`;
 const CONTRACTS = [
-  ...["ValidatorRegistry", "Rollup", "RollupVault", "GameRegistry", "GameAssets", "COSStaking"],
-  ...["World", "Polls", "AccessManager", "StakeGovernor"],
+  "ValidatorRegistry",
+  "Rollup",
+  "RollupVault",
+  "GameRegistry",
+  "GameAssets",
+  "COSStaking",
+  "World",
+  "Polls",
+  "AccessManager",
+  "StakeGovernor",
 ];
 const KEEPER = new Wallet(id("keeper"));
 const CID = fileIdOf(Buffer.from("a file")).cid;
@@ -55,7 +63,8 @@ function ballot(): string {
 
 /** Starts the servers of a site whose chain has two endpoints that count their calls. No background loop runs. */
 export async function startSite(closables: Closable[], { hasVisitorUrl = true, web = {} } = {}) {
-  const [calls, logged] = [{ own: 0, visitors: 0 }, [] as string[]];
+  const calls = { own: 0, visitors: 0 };
+  const logged: string[] = [];
   const endpoint = async (name: keyof typeof calls): Promise<string> => {
     const { url, stop } = await listenForRpc(async ({ params }) => {
       calls[name]++;
@@ -66,7 +75,9 @@ export async function startSite(closables: Closable[], { hasVisitorUrl = true, w
     closables.push({ name, close: stop });
     return url;
   };
-  const [own, visitors, folder] = [await endpoint("own"), await endpoint("visitors"), temporaryFolder("site-")];
+  const own = await endpoint("own");
+  const visitors = await endpoint("visitors");
+  const folder = temporaryFolder("site-");
   mkdirSync(join(folder, "assets"));
   const deployment = writeDeploymentFile(31_337, Object.fromEntries(CONTRACTS.map((name) => [name, CONTRACT])));
   const place = async (settings = {}) => ({ port: await freePort(), ...settings });
@@ -74,8 +85,11 @@ export async function startSite(closables: Closable[], { hasVisitorUrl = true, w
     {
       chains: [{ ...hardhatChain(deployment, own), ...(hasVisitorUrl && { visitorRpcUrl: visitors }) }],
       web: await place({ appDirectory: folder, proxies: ["127.0.0.1"], ...web }),
-      ...{ indexer: await place({ follow: false }), files: await place(), nostr: await place() },
-      ...{ identity: await place(), keeper: await place({ sender: { privateKey: KEEPER.privateKey } }) },
+      indexer: await place({ follow: false }),
+      files: await place(),
+      nostr: await place(),
+      identity: await place(),
+      keeper: await place({ sender: { privateKey: KEEPER.privateKey } }),
       sequencer: await place({ sender: { privateKey: id("sequencer") } }),
       sponsor: await place({ sender: { privateKey: id("sponsor") } }),
     },
@@ -94,7 +108,8 @@ export async function startSite(closables: Closable[], { hasVisitorUrl = true, w
   await listen(relay, site.nostr, "nostr.port");
   const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
   keep(await startWeb({ ...site.web, network }, log));
-  const [origin, tokens] = [`http://127.0.0.1:${site.web.port}`, new Tokens(loadTokenSecret(site.tokenSecretFile))];
+  const origin = `http://127.0.0.1:${site.web.port}`;
+  const tokens = new Tokens(loadTokenSecret(site.tokenSecretFile));
   /** Returns the headers of a client at an address. Without `client`, it has no token. */
   const from = (address: number, client?: number) => ({
     "x-forwarded-for": `10.0.0.${address}`,

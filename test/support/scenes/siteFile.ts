@@ -13,6 +13,12 @@ export function siteOf(file: object, folder = temporaryFolder("site-"), env: Nod
 
 /** Hardhat's chain in a site's file. */
 export const hardhatChain = (deployment: string, rpcUrl: string): object => ({
-  ...{ name: "home", deployment, rpcUrls: [rpcUrl], finality: "latest", pollMs: 50 },
-  ...{ title: "Home", nativeSymbol: "BNB", walletRpc: rpcUrl },
+  name: "home",
+  deployment,
+  rpcUrls: [rpcUrl],
+  finality: "latest",
+  pollMs: 50,
+  title: "Home",
+  nativeSymbol: "BNB",
+  walletRpc: rpcUrl,
 });

@@ -11,12 +11,14 @@ describe("A site's public limits under load", () => {
   });
 
   it("sends the calls that visitors cause only to their endpoint, within each service's share [WEB-4]", async () => {
-    const [totalCallsPerSecond, began] = [20, performance.now()];
+    const totalCallsPerSecond = 20;
+    const began = performance.now();
     const started = await startSite(closables, { web: { totalCallsPerSecond } });
     const { calls, from, site } = started;
     for (const [service, floodOf] of Object.entries(FLOODS)) {
       const perSecond = (totalCallsPerSecond * RPC_PERCENT[service as keyof typeof RPC_PERCENT]) / 100;
-      const [ask, before] = [floodOf(started), calls.visitors];
+      const ask = floodOf(started);
+      const before = calls.visitors;
       await Promise.all(times(160, (n) => ask(from(n % 20, n), n)));
       const share = perSecond * (RPC_BURST_SECONDS + (performance.now() - began) / 1_000);
       expect(calls.visitors - before, service).to.be.within(perSecond * (RPC_BURST_SECONDS / 2), share);

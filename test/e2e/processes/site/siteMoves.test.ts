@@ -101,7 +101,8 @@ describe("Moving a site to PostgreSQL", () => {
       await query({ postgres }, "drop schema public cascade");
       await query({ postgres }, "create schema public");
     }
-    const [onFiles, onPostgres] = [configured(folder), configured(folder, ...urls)];
+    const onFiles = configured(folder);
+    const onPostgres = configured(folder, ...urls);
     cpSync(template.directory, onFiles.directory, { recursive: true });
     return { folder, onFiles, onPostgres, paths: planSiteMove(onPostgres).map(({ path }) => path) };
   }

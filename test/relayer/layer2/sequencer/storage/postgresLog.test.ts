@@ -174,10 +174,8 @@ describe("the sequencer's log in PostgreSQL", () => {
       for (; !isWaiting; confirmed++) await write(log, texts[texts.push(`${confirmed}`) - 1]!);
     })();
     const WAITING = "from pg_stat_activity where wait_event = 'SyncRep' and query like '%isWritten%'";
-    await until(
-      "a write waits for the replica",
-      async () => (isWaiting = (await query(`select ${WAITING}`)).length > 0),
-    );
+    await until("a write waits for the replica", async () => (await query(`select ${WAITING}`)).length > 0);
+    isWaiting = true;
     await query(`select pg_cancel_backend(pid) ${WAITING}`);
     await until(
       "the canceled write is confirmed or retried",
