@@ -4,6 +4,7 @@ import type { Artifact } from "hardhat/types";
 import Mocha from "mocha";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { clearArtifactCache } from "../../tasks/artifacts";
+import { clearFactoryCache } from "../../test/support/contracts/crosschain";
 import { resetChain } from "../../test/support/sharedFixture";
 import { mochaHooks } from "../../test/support/workerChain";
 import { loadSolc } from "../compiler/solc";
@@ -53,6 +54,7 @@ export async function prepareTests(): Promise<TestRun> {
   return async (codes, file, titles, onEnd) => {
     replaced = codes;
     clearArtifactCache(artifacts);
+    clearFactoryCache();
     await resetChain();
     return firstFailure(resolve(__dirname, "../..", file), titles, onEnd);
   };

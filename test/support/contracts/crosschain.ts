@@ -211,6 +211,11 @@ export interface GatewayFixture {
 /** The factories by contract name. Each is created once, because reading and parsing an artifact is slow. */
 const factories = new Map<string, ContractFactory>();
 
+/** Makes {@link deploy} read the artifacts again. Call this when the build has changed. */
+export function clearFactoryCache(): void {
+  factories.clear();
+}
+
 /** Deploys by name instead of a generated factory: under coverage this gives the instrumented contract. */
 export async function deploy<Contract>(
   name: string,
