@@ -189,6 +189,47 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect((await takeOver()).texts).to.deep.equal(texts);
   });
 
+  it("commits every write synchronously if synchronous_commit is off by default [SEQ-1]", async () => {
+    const url = await database.server.createDatabase("unsynchronized");
+    const options = encodeURIComponent("-c synchronous_commit=off");
+    const { session } = await begin(
+      new PostgresLogStore(`${url}?options=${options}`, scope, new PausableClock().pause()),
+    );
+    // A deferred trigger runs during the commit, and records the setting that applies to it.
+    await sql(url, "create table commits (name text, setting text)");
+    await sql(
+      url,
+      `create function record_commit() returns trigger language plpgsql as $$ begin
+        insert into commits values (tg_table_name, current_setting('synchronous_commit'));
+        return null;
+      end $$`,
+    );
+    const changes = {
+      sequencer_leases: "update",
+      sequencer_frames: "insert or update",
+      sequencer_checkpoints: "insert",
+      sequencer_loans: "insert or delete",
+    };
+    for (const [table, change] of Object.entries(changes)) {
+      await sql(
+        url,
+        `create constraint trigger record_commit after ${change} on ${table}
+          initially deferred for each row execute function record_commit()`,
+      );
+    }
+
+    const log = await createLog(session);
+    await log.rewrite(log.checkpoints[0]!.next, bytesOf("a"));
+    await write(log, "b");
+    await log.checkpoint(9n, 0n, bytesOf("state 9"));
+    await until("the checkpoint is published", async () => (await openLog(session)).checkpoints.length === 2);
+    await session.loans.put(LOAN);
+    await session.loans.remove(LOAN);
+
+    const commits = await sql(url, "select distinct name, setting from commits");
+    expect(commits).to.have.deep.members(Object.keys(changes).map((name) => ({ name, setting: "on" })));
+  });
+
   it("keeps later frames if an abandoned copy of a rewrite is executed after them [SEQ-9]", async () => {
     await lead("a", "b");
     const { log } = await takeOver();

@@ -13,7 +13,7 @@ import type { LogSession, SequencerLog } from "../../../../../relayer/layer2/seq
 import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { unlessMissing } from "../../../../../runtime/files/unlessMissing";
 import type { FileSystem } from "../../../../../sdk/store/fileSystem";
-import { bytesOf, openLog, textsOf, write } from "../../../../support/layer2/logSessions";
+import { bytesOf, createLog, openLog, textsOf, write } from "../../../../support/layer2/logSessions";
 import {
   expectToSurvivePowerLoss,
   expectToSurvivePowerLossAfterCrash,
@@ -79,6 +79,30 @@ describe("the sequencer's directory after a power loss", () => {
         await log?.close();
       }),
     ));
+
+  it("has a record that was acknowledged to a caller who arrived during a flush [SEQ-1]", () =>
+    expectToSurvivePowerLoss<readonly string[]>({
+      initial: [],
+      ignored: LOCK_FILES,
+      run: (disk) =>
+        inSession(disk.root, disk, async (session) => {
+          const log = await createLog(session);
+          // The first caller appends nothing and must wait for the running flush. The second must wait for the next one.
+          const first = write(log, "a");
+          await disk.change(["a"], () => log.durable());
+          await first;
+          const second = write(log, "earlier");
+          await disk.change(["a", "b"], () => write(log, "b"));
+          await second;
+          await log.close();
+        }),
+      async recover(root) {
+        const content = await logScenario.recover(root);
+        return Object.values(content)
+          .flat()
+          .filter((text) => text !== "earlier");
+      },
+    }));
 
   it("has every quota delegation that was stored, and none that was removed", () => {
     const loan: Lent = { name: "loan.json", lender: "0x1", to: "0x2", shareBps: 1, until: 2, size: 0.5 };

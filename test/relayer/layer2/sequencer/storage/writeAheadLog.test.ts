@@ -1,10 +1,12 @@
 import { expect } from "chai";
 import { cpSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { RelayerError } from "../../../../../runtime/errors";
 import { lockDirectory } from "../../../../../relayer/layer2/sequencer/storage/directoryLock";
 import type { Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/logPort";
 import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { nodeFileSystem, type FileSystem } from "../../../../../sdk/store/fileSystem";
 import { newDirectory } from "../../../../support/layer2/sequencer";
 import { codeOf } from "../../../../support/expectError";
 
@@ -84,6 +86,23 @@ describe("write-ahead log", () => {
     await log.close();
     expect(flush).to.equal(second);
     expect(await kept(directory)).to.deep.equal(["a", "b", "c"]);
+  });
+
+  it("acknowledges nothing after a flush has failed, even if later flushes succeed [SEQ-1]", async () => {
+    const datasync = mock.fn(async () => undefined);
+    datasync.mock.mockImplementationOnce(() => Promise.reject(new Error("EIO")));
+    const fs: FileSystem = {
+      ...nodeFileSystem,
+      open: async (path, flags) => Object.assign(await nodeFileSystem.open(path, flags), { datasync }),
+    };
+    const finish = await WriteAheadLog.create(newDirectory(), SCOPE, 0n, STATE, fs);
+    const log = await finish([]);
+    log.append(bytes("a"));
+    expect(await codeOf(log.durable())).to.equal("LOG_FAILED");
+    expect(await codeOf(log.durable())).to.equal("LOG_FAILED");
+    log.append(bytes("b"));
+    expect(await codeOf(log.durable())).to.equal("LOG_FAILED");
+    await log.close();
   });
 
   it("cuts an end that was torn at any byte, and keeps all before", async () => {
