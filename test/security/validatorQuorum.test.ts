@@ -8,6 +8,7 @@ import { quorumOf, sortSigners, type QuorumProof } from "../../protocol/crosscha
 import { RemoteChain, signBits } from "../support/contracts/crosschain";
 import { DAY, LANE, STATUS, at, header, messagesEvidence, now } from "../support/contracts/validators";
 import { namedWallet } from "../support/namedWallet";
+import { scaled } from "../support/operationCount";
 import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Mainnet } from "../support/scenes/mainnet";
 
 const HOUR = 3_600n;
@@ -97,7 +98,9 @@ class Validators {
 async function deployFive(): Promise<Validators> {
   const listed = await Promise.all(range(0, LISTED).map(operatorOf));
   const GENESIS_OPERATORS = listed.map(({ address }) => address).join();
-  return new Validators(await deployMainnet({ GENESIS_OPERATORS, CORE_OPENS_AT: "0", APPS: "none" }));
+  return new Validators(
+    await deployMainnet({ GENESIS_OPERATORS, CORE_OPENS_AT: "0", APPS: scaled("none", undefined) }),
+  );
 }
 
 /** All 23 genesis operators are members, the last two on standby. `needed` has the admission votes for each count. */

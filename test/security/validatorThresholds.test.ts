@@ -19,6 +19,7 @@ import {
   signedRotation,
 } from "../support/contracts/validators";
 import { namedWallet } from "../support/namedWallet";
+import { scaled } from "../support/operationCount";
 import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Call } from "../support/scenes/mainnet";
 import { run } from "../tasks/support";
 
@@ -34,7 +35,7 @@ async function fiveValidators() {
   const accounts = await Promise.all(Array.from({ length: 21 }, (_, index) => fundedAccount(`operator ${index}`)));
   const mainnet = await deployMainnet({
     GENESIS_OPERATORS: accounts.map(({ address }) => address).join(),
-    APPS: "none",
+    APPS: scaled("none", undefined),
   });
   const { gateway, validatorRegistry, slashing, nodeStaking, delegation, token } = mainnet.deployment;
   return {
