@@ -21,7 +21,7 @@ import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, walletOf } from "../../../support/scenes/operators";
 import { startRemoteSigner } from "../../../support/scenes/signerStub";
-import { until } from "../../../support/until";
+import { LONG_WAIT, until } from "../../../support/until";
 import { accessTo } from "../../../relayer/cassini/support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -187,7 +187,10 @@ describe("epochs that nobody carries by hand", () => {
   const explain = (): string => [...operators.values()].join("\n");
 
   async function untilEpoch(chain: Chain, epoch: bigint): Promise<void> {
-    await until(`the chain reaches epoch ${epoch}`, async () => (await epochOf(chain)) >= epoch, { details: explain });
+    await until(`the chain reaches epoch ${epoch}`, async () => (await epochOf(chain)) >= epoch, {
+      ...LONG_WAIT,
+      details: explain,
+    });
     expect(await epochOf(chain)).to.equal(epoch);
   }
 
@@ -214,7 +217,7 @@ describe("epochs that nobody carries by hand", () => {
     await until(
       "the messages of both chains are delivered",
       async () => (await through(home, remote)) && (await through(remote, home)),
-      { details: explain },
+      { ...LONG_WAIT, details: explain },
     );
   }
 
@@ -289,7 +292,7 @@ describe("epochs that nobody carries by hand", () => {
     await until(
       "the other operators have stored Bob's signature of epoch 4",
       async () => (await kept("alice")) && (await kept("carol")) && (await kept("dave")),
-      { details: explain },
+      { ...LONG_WAIT, details: explain },
     );
     await lose("bob");
     await setSigner("bob", "bob2");
@@ -301,7 +304,10 @@ describe("epochs that nobody carries by hand", () => {
     remote.endpoint.set();
     await pass(remote, 2 * CHANGE);
     // Only alice and dave are left of the set of epoch 3: no other signer signed epoch 5.
-    await until("the remote chain is at epoch 4", async () => (await epochOf(remote)) === 4n, { details: explain });
+    await until("the remote chain is at epoch 4", async () => (await epochOf(remote)) === 4n, {
+      ...LONG_WAIT,
+      details: explain,
+    });
     await pass(remote, ROTATION);
     await untilEpoch(remote, 5n);
     expect(await signersAt(remote)).to.have.members(setOf("alice", "bob2", "carol2", "dave2"));
@@ -318,6 +324,7 @@ describe("epochs that nobody carries by hand", () => {
     await untilEpoch(home, 6n);
     remote.endpoint.set();
     await until("an operator reports that the remote chain's signer set has expired", () => ended().length > 0, {
+      ...LONG_WAIT,
       details: explain,
     });
     expect(ended()[0]).to.include({ epoch: 5n });

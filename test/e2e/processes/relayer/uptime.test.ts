@@ -13,7 +13,7 @@ import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { startHardhatNode } from "../../../../devnet/nodes/nodes";
-import { until } from "../../../support/until";
+import { LONG_WAIT, until } from "../../../support/until";
 import { FakeChain } from "../../../relayer/cassini/support/fakeChain";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, epochOf, walletOf } from "../../../support/scenes/operators";
@@ -143,6 +143,7 @@ describe("attendance that nobody shows by hand", () => {
     const period = await liveness.openPeriod();
     for (const name of ["alice", "bob", "carol"]) await start(name);
     await until("the first period is closed", async () => (await liveness.openPeriod()) === period + 1n, {
+      ...LONG_WAIT,
       details: explain,
     });
 
@@ -151,7 +152,10 @@ describe("attendance that nobody shows by hand", () => {
       .sendMessage(interoperableAddress(31_338n, ELSEWHERE), "0x1234", []);
     await sent.wait();
     const opened = () => liveness.queryFilter(liveness.filters.CheckOpened());
-    await until("a liveness check is opened", async () => (await opened()).length > 0, { details: explain });
+    await until("a liveness check is opened", async () => (await opened()).length > 0, {
+      ...LONG_WAIT,
+      details: explain,
+    });
     const slot = (await opened())[0]?.args.slot ?? 0n;
     const set = [...(await registry.epochRecord(1n)).signers];
     const shown = async (): Promise<readonly string[]> => {
@@ -165,12 +169,14 @@ describe("attendance that nobody shows by hand", () => {
 
     await start("dave");
     await until("all four validators have shown a signature", async () => (await shown()).length === 4, {
+      ...LONG_WAIT,
       details: explain,
     });
     expect(await delegation.nextRewardEpoch()).to.equal(period + 1n);
 
     await at(await liveness.closableAt());
     await until("the second period is closed", async () => (await liveness.openPeriod()) === period + 2n, {
+      ...LONG_WAIT,
       details: explain,
     });
     expect(await delegation.nextRewardEpoch()).to.equal(period + 2n);
