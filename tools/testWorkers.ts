@@ -10,6 +10,7 @@ export const TEST_HEAP_FLAGS = [
   "--max-semi-space-size=64",
   "--initial-old-space-size=512",
   "--no-flush-bytecode",
+  "--no-memory-reducer",
   "--expose-gc",
 ] as const;
 

@@ -52,7 +52,8 @@ export async function syncFolder(fs: FileSystem, folder: string): Promise<void> 
     await handle.sync();
   } catch (error) {
     // Some file systems, such as network shares, have no way to flush a folder. Any other error is a failed write.
-    if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== "EINVAL" && code !== "ENOTSUP") throw error;
   } finally {
     await handle.close();
   }

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { readArguments } from "../arguments";
+import { TEST_ENVIRONMENT } from "../testWorkers";
 import { Judge } from "./judge";
 import { moduleOf } from "../modules";
 import { MODULES, SOURCES, load, save, summary, triedOf } from "./record";
@@ -38,7 +39,7 @@ async function mutate(source: string, fresh: boolean, run: TestRun): Promise<num
  */
 function mutateInChild(source: string, fresh: boolean): boolean {
   const args = [...process.execArgv, __filename, source, ...(fresh ? ["--fresh"] : [])];
-  const env = { MIMALLOC_PURGE_DELAY: "2000", ...process.env, [IS_CHILD]: "1" };
+  const env = { ...process.env, ...TEST_ENVIRONMENT, [IS_CHILD]: "1" };
   return spawnSync(process.execPath, args, { stdio: "inherit", env }).status === 0;
 }
 

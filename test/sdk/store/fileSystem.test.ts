@@ -17,7 +17,7 @@ function failingWith(code: string): FileSystem {
 
 describe("syncFolder", () => {
   it("resolves if the file system cannot flush folders", async () => {
-    await syncFolder(failingWith("EINVAL"), "folder");
+    for (const code of ["EINVAL", "ENOTSUP"]) await syncFolder(failingWith(code), "folder");
   });
 
   it("rejects if the disk reports an error", async () => {

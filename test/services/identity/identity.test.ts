@@ -1,4 +1,3 @@
-import type { AsyncLocalStorage } from "node:async_hooks";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, type BaseWallet } from "ethers";
@@ -42,13 +41,6 @@ const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
     () => "none",
     ({ error, code, status }: Record<string, unknown>) => error ?? (status === 401 ? status : code),
   );
-
-// On Node.js 20, the provider's asynchronous context would slow down every promise in the later files of this process.
-after(async () => {
-  const specifier: string = "oidc-provider/lib/helpers/als.js";
-  const { default: context } = (await import(specifier)) as { readonly default: AsyncLocalStorage<unknown> };
-  context.disable();
-});
 
 describe("The service identity, judged by openid-client", () => {
   const stops: (() => Promise<unknown>)[] = [];
