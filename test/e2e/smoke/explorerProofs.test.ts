@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getBytes, hexlify } from "ethers";
-import { commandValidators } from "../../../../devnet/bsc/roster";
-import { headerHash, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
-import { rotationDigest } from "../../../../protocol/crosschain/header";
+import { commandValidators } from "../../../devnet/bsc/roster";
+import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
+import { rotationDigest } from "../../../protocol/crosschain/header";
 import type {
   Evidence,
   IndexedBatch,
@@ -11,12 +11,12 @@ import type {
   Page,
   Replay,
   WholeMessage,
-} from "../../../../protocol/api/indexerApi";
-import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../../protocol/layer2/batches/blobs";
-import { interoperableAddress } from "../../../../protocol/crosschain/message";
-import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../../protocol/layer2/rollupStorage";
-import { createKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
-import type { BurstSenderMock } from "../../../../typechain-types";
+} from "../../../protocol/api/indexerApi";
+import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
+import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
+import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
+import type { BurstSenderMock } from "../../../typechain-types";
 import {
   Lie,
   Unavailable,
@@ -25,13 +25,13 @@ import {
   type Prover,
   type Trust,
   type Verdict,
-} from "../../../../web/src/features/explorer/proof/proof";
-import { proveMessage } from "../../../../web/src/features/explorer/proof/proveMessage";
-import { proveChain } from "../../../../web/src/features/explorer/proof/provenChain";
-import { replayBatch } from "../../../../web/src/features/explorer/proof/replayBatch";
-import { serverProver } from "../../../../web/src/features/explorer/proof/serverProver";
-import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation } from "../../../support/contracts/crosschain";
-import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
+} from "../../../web/src/features/explorer/proof/proof";
+import { proveMessage } from "../../../web/src/features/explorer/proof/proveMessage";
+import { proveChain } from "../../../web/src/features/explorer/proof/provenChain";
+import { replayBatch } from "../../../web/src/features/explorer/proof/replayBatch";
+import { serverProver } from "../../../web/src/features/explorer/proof/serverProver";
+import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation } from "../../support/contracts/crosschain";
+import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {
   DELIVERER,
   EPOCH_LENGTH,
@@ -39,12 +39,12 @@ import {
   mined,
   startIndexerScene,
   type IndexerScene,
-} from "../../../support/scenes/indexerScene";
-import { player } from "../../../support/layer2/ledger";
-import { postPlayedBatches } from "../../../support/layer2/playedBatch";
-import { Layer2, bodyOf, commit } from "../../../support/layer2/rollup";
-import { runIndexer } from "../../../support/scenes/runningIndexer";
-import { until } from "../../../support/until";
+} from "../../support/scenes/indexerScene";
+import { player } from "../../support/layer2/ledger";
+import { postPlayedBatches } from "../../support/layer2/playedBatch";
+import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
+import { runIndexer } from "../../support/scenes/runningIndexer";
+import { until } from "../../support/until";
 
 /** Changes that a lying server makes to its answers, in place. */
 interface Lies {

@@ -1,20 +1,13 @@
 import { join } from "node:path";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, concat, hexlify, toBeHex, keccak256 } from "ethers";
-import { encodeDelivery } from "../../../../protocol/crosschain/delivery";
-import { certificateDigest } from "../../../../protocol/layer2/batches/certificate";
-import type * as api from "../../../../protocol/api/indexerApi";
-import { packMessage } from "../../../../protocol/api/indexedMessage";
-import { ROUTES } from "../../../../services/indexer/api/routes/routes";
-import {
-  ATTRIBUTE,
-  LIMITS,
-  PAYLOAD,
-  RemoteChain,
-  proveQuorum,
-  signRotation,
-} from "../../../support/contracts/crosschain";
-import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
+import { encodeDelivery } from "../../../protocol/crosschain/delivery";
+import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
+import type * as api from "../../../protocol/api/indexerApi";
+import { packMessage } from "../../../protocol/api/indexedMessage";
+import { ROUTES } from "../../../services/indexer/api/routes/routes";
+import { ATTRIBUTE, LIMITS, PAYLOAD, RemoteChain, proveQuorum, signRotation } from "../../support/contracts/crosschain";
+import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {
   DELIVERER,
   ISSUED,
@@ -23,14 +16,14 @@ import {
   startIndexerScene,
   type IndexerScene,
   type SceneChain,
-} from "../../../support/scenes/indexerScene";
-import { NEVER, player } from "../../../support/layer2/ledger";
-import { postPlayedBatches } from "../../../support/layer2/playedBatch";
-import { startPostgres } from "../../../support/store/postgres";
-import { Layer2, bodyOf, commit } from "../../../support/layer2/rollup";
-import { runIndexer, type RunningIndexer } from "../../../support/scenes/runningIndexer";
-import { temporaryFolder } from "../../../support/temporaryFolder";
-import { until } from "../../../support/until";
+} from "../../support/scenes/indexerScene";
+import { NEVER, player } from "../../support/layer2/ledger";
+import { postPlayedBatches } from "../../support/layer2/playedBatch";
+import { startPostgres } from "../../support/store/postgres";
+import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
+import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const BOB = `0x${"b0".repeat(20)}`;
 type Events = api.Page<api.IndexedEvent>;
