@@ -1,16 +1,19 @@
 import { availableParallelism, totalmem } from "node:os";
 
-/**
- * V8 flags for processes that run many tests. Such a process loads large libraries and produces much short-lived
- * garbage, so these flags trade memory for fewer garbage collections, and keep compiled functions between test files.
- * `hardhat/traceRelease.ts` needs access to the garbage collector.
- */
-export const TEST_HEAP_FLAGS = [
+/** V8 flags for processes that run many tests, which load large libraries and produce much short-lived garbage. */
+export const TEST_V8_FLAGS = [
+  // Trade memory for fewer garbage collections.
   "--min-semi-space-size=64",
   "--max-semi-space-size=64",
   "--initial-old-space-size=512",
-  "--no-flush-bytecode",
   "--no-memory-reducer",
+  // The workers already keep every core busy, so helper threads would only add overhead.
+  "--single-threaded-gc",
+  // Keep compiled functions between test files. Each file makes V8 optimize many of them again, which is much cheaper
+  // without inlining.
+  "--no-flush-bytecode",
+  "--no-turbo-inlining",
+  // `hardhat/traceRelease.ts` starts collections itself.
   "--expose-gc",
 ] as const;
 

@@ -6,7 +6,7 @@ import { Command } from "commander";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
 import { filesOfShard } from "../../tools/testShards";
-import { LONG_TIMEOUT_MS, TEST_HEAP_FLAGS } from "../../tools/testWorkers";
+import { LONG_TIMEOUT_MS, TEST_V8_FLAGS } from "../../tools/testWorkers";
 
 // Entry point of `npm run test:e2e`. It runs one folder after another, so that tests which only compute never take CPU
 // time from tests that depend on real time. The browser tests of a folder share a process and a local network. On a
@@ -15,7 +15,7 @@ import { LONG_TIMEOUT_MS, TEST_HEAP_FLAGS } from "../../tools/testWorkers";
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
 const ON_ONE_NETWORK = [
-  ...TEST_HEAP_FLAGS,
+  ...TEST_V8_FLAGS,
   require.resolve("mocha/bin/mocha.js"),
   `--timeout=${LONG_TIMEOUT_MS}`,
   "--exit",

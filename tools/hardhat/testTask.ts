@@ -3,7 +3,7 @@ import { TASK_TEST, TASK_TEST_GET_TEST_FILES, TASK_TEST_RUN_MOCHA_TESTS } from "
 import { subtask, task } from "hardhat/config";
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import { testFilesIn } from "../testFiles";
-import { LONG_TIMEOUT_MS, TEST_ENVIRONMENT, TEST_HEAP_FLAGS } from "../testWorkers";
+import { LONG_TIMEOUT_MS, TEST_ENVIRONMENT, TEST_V8_FLAGS } from "../testWorkers";
 
 interface TestArgs {
   readonly testFiles: readonly string[];
@@ -36,7 +36,7 @@ subtask(TASK_TEST_RUN_MOCHA_TESTS, async (args: TestArgs, { config, network }, r
   // Hardhat comes first: its ts-node would replace an earlier tsx.
   config.mocha.require = ["hardhat/register", join(SUPPORT, "beforeTests.ts"), join(SUPPORT, "workerChain.ts")];
   // Workers inherit both settings.
-  process.execArgv.push(...TEST_HEAP_FLAGS);
+  process.execArgv.push(...TEST_V8_FLAGS);
   Object.assign(process.env, TEST_ENVIRONMENT);
   return runSuper(args);
 });
