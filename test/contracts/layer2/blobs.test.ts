@@ -11,7 +11,7 @@ import {
   openBlobSegment,
   type BlobOpening,
 } from "../../../protocol/layer2/batches/blobs";
-import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
+import type { BlobKzg } from "../../../relayer/layer2/kzg/kzg";
 import { player } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
 import {
@@ -25,6 +25,7 @@ import {
   structOf,
   type RollupFixture,
 } from "../../support/layer2/rollup";
+import { sharedKzg } from "../../support/layer2/sharedKzg";
 
 const PHRASE = "test test test test test test test test test test test junk";
 /** The first segment of the second blob. */
@@ -75,7 +76,7 @@ describe("Rollup by blobs", () => {
   // Proofs take a second each, so all tests share one batch of two blobs, in which the first segment of the second blob
   // is false.
   before(async () => {
-    kzg = createKzg();
+    kzg = sharedKzg();
     const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
     const wallets = Array.from({ length: 5 }, (_, i) => seed.deriveChild(i).connect(ethers.provider));
     fixture = await deployRollupFrom(wallets);

@@ -68,15 +68,27 @@ const attempt = (name: string, nonce: bigint): TransactionAttempt => ({
 const migrate = (engine: StoreEngine, migrations = MIGRATIONS) =>
   migrateSchema(engine, { ...STORE_SCHEMA, migrations });
 
+/** Deletes all data of a migrated PostgreSQL store, which costs far less than a new database and its connections. */
+async function deleteRows({ db }: StoreEngine): Promise<void> {
+  const { rows } = await sql<{ name: string }>`select tablename as name from pg_tables
+    where schemaname = 'public' and tablename <> ${STORE_SCHEMA.versionTable}`.execute(db);
+  // Foreign keys are checked at the end of a statement, so the order of the tables does not matter within one.
+  const deletions = rows.map(({ name }) => sql`${sql.id(`of_${name}`)} as (delete from ${sql.table(name)})`);
+  await sql`with ${sql.join(deletions)} select 1`.execute(db);
+}
+
 function openEngine(location: StoreLocation): StoreEngine {
   return "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
 }
 
 /**
  * @param freshLocation Names a store that does not exist yet.
- * @param emptyLocation Names a store without data, which may already be migrated.
+ * @param emptyStore Returns an open store without data, which the caller closes. By default, each test gets a new one.
  */
-function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>, emptyLocation = freshLocation): void {
+function shouldBehaveLikeAStore(
+  freshLocation: () => Promise<StoreLocation>,
+  emptyStore?: () => Promise<{ readonly location: StoreLocation; readonly store: Store }>,
+): void {
   let location: StoreLocation;
   let store: Store;
   const opened: Store[] = [];
@@ -88,8 +100,9 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>, emp
   };
 
   beforeEach(async () => {
-    location = await emptyLocation();
-    store = await open();
+    const empty = await emptyStore?.();
+    location = empty?.location ?? (await freshLocation());
+    store = empty?.store ?? (await open());
   });
 
   afterEach(async () => {
@@ -102,6 +115,12 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>, emp
   shouldPrune(() => store, open);
 
   describe("migrations", () => {
+    // These tests change the schema, so each needs a store of its own.
+    beforeEach(async () => {
+      location = await freshLocation();
+      store = await open();
+    });
+
     const withEngine = async <T>(at: StoreLocation, step: (engine: StoreEngine) => Promise<T>): Promise<T> => {
       const engine = openEngine(at);
       try {
@@ -745,21 +764,28 @@ describe("Store", () => {
 
   describe("over PostgreSQL", () => {
     let server: LocalPostgres;
+    let sharedLocation: StoreLocation;
+    let shared: Store;
     let count = 0;
 
     before(async () => {
       server = await startPostgres();
-      const migrated = await Store.open({ postgres: await server.createDatabase("migrated") });
-      await migrated.close();
+      sharedLocation = { postgres: await server.createDatabase("shared") };
+      shared = await Store.open(sharedLocation);
     });
 
-    after(() => server.stop());
+    after(async () => {
+      await shared.close();
+      await server.stop();
+    });
 
     const freshLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`) });
-    // Copying a migrated database is faster than migrating a new one.
-    const emptyLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`, "migrated") });
+    const emptyStore = async () => {
+      await deleteRows(shared.engine);
+      return { location: sharedLocation, store: shared };
+    };
 
-    shouldBehaveLikeAStore(freshLocation, emptyLocation);
+    shouldBehaveLikeAStore(freshLocation, emptyStore);
 
     it("commits durable data synchronously if synchronous_commit is off by default [STORE-2] [STORE-5] [CHAIN-5] [EVIDENCE-1]", async () => {
       const { postgres } = await freshLocation();

@@ -275,6 +275,9 @@ export async function start(chain: MemoryChain, directory: string, options: Star
   return running;
 }
 
+/** All sequencers of a process share one instance, because each compiles a WebAssembly module and has its own memory. */
+let nativeCrypto: ReturnType<typeof createLedgerCrypto> | undefined;
+
 /** Starts a sequencer on a chain in memory, which may become a standby. */
 export async function launch(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
   const {
@@ -285,7 +288,8 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
     clock = systemClock,
     ...rest
   } = options;
-  const native = await createLedgerCrypto();
+  nativeCrypto ??= createLedgerCrypto();
+  const native = await nativeCrypto;
   const { events = [] } = options;
   const sequencer = new Sequencer(
     { ...OPTIONS, ...rest },

@@ -14,11 +14,8 @@ const IS_ROOT = process.getuid?.() === 0;
 
 /** A PostgreSQL server process of this test run. */
 export interface LocalPostgres {
-  /**
-   * Creates a database and returns its URL.
-   * @param original The name of a database to copy, which must have no connections. The default is an empty one.
-   */
-  createDatabase(name: string, original?: string): Promise<string>;
+  /** Creates an empty database and returns its URL. */
+  createDatabase(name: string): Promise<string>;
   /** Stops the server, runs `meanwhile`, and restarts it with all committed data. */
   restart(meanwhile: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
@@ -58,6 +55,8 @@ async function serverIn(directory: string, port: number, output: string[]): Prom
     password: "relayer",
     // Tests open many connections, and the server hashes the password for each one, by default 4,096 times.
     initdbFlags: ["--no-sync", "--set", "scram_iterations=1", "--wal-segsize=1"],
+    // No test cuts this server's power, and the tests' databases are small.
+    postgresFlags: ["-c", "fsync=off", "-c", "shared_buffers=16MB"],
     persistent: true,
     createPostgresUser: IS_ROOT,
     onLog: (line: string) => output.push(line),
@@ -100,14 +99,12 @@ export async function startPostgres(): Promise<LocalPostgres> {
   }
   const urlOf = (name: string): string => `postgres://relayer:relayer@127.0.0.1:${port}/${name}`;
   return {
-    async createDatabase(name, original = "template1") {
+    async createDatabase(name) {
       const client = new Client(urlOf("postgres"));
       await client.connect();
       try {
         // The default strategy also writes every page to the write-ahead log, which is slower.
-        await client.query(
-          `create database ${escapeIdentifier(name)} template ${escapeIdentifier(original)} strategy file_copy`,
-        );
+        await client.query(`create database ${escapeIdentifier(name)} strategy file_copy`);
       } finally {
         await client.end();
       }

@@ -59,12 +59,15 @@ export function* encodeState({ ledger, number, time }: StoredState): Generator<U
   const filled = (): Uint8Array => {
     const bytes = chunk.subarray(0, used);
     sum = crc32(bytes, sum);
-    [chunk, used] = [Buffer.alloc(CHUNK_BYTES), 0];
     return bytes;
   };
   for (let index = 1; index < nextLeaf; index++) {
     const bytes = ledger.bytes(index) ?? new Uint8Array();
-    if (used + 2 + bytes.length > CHUNK_BYTES) yield filled();
+    if (used + 2 + bytes.length > CHUNK_BYTES) {
+      yield filled();
+      chunk = Buffer.alloc(CHUNK_BYTES);
+      used = 0;
+    }
     used = chunk.writeUInt16BE(bytes.length, used);
     chunk.set(bytes, used);
     used += bytes.length;

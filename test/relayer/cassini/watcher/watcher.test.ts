@@ -18,7 +18,7 @@ const SHAPE = { blocks: 10_000n, every: 150n, messages: 2, payloadBytes: 8 };
 type Place = Parameters<SharedLogs["page"]>[0];
 
 describe("Watcher of a lane that is far behind", () => {
-  const lane = new LongLane(LANE, SHAPE);
+  let lane: LongLane;
   let store: Store;
   let asked: Place[];
   let events: CassiniEvent[];
@@ -26,6 +26,7 @@ describe("Watcher of a lane that is far behind", () => {
   let respond: (logs: readonly ChainLog[], place: Place) => readonly ChainLog[];
 
   beforeEach(async () => {
+    lane = new LongLane(LANE, { ...SHAPE, every: scaled(450n, SHAPE.every) });
     store = await Store.open({ sqlite: ":memory:" });
     asked = [];
     events = [];
@@ -118,6 +119,8 @@ describe("Watcher of a lane that is far behind", () => {
   });
 
   it("goes on where another process recorded what a killed one had only kept", async () => {
+    // The pages that the killed process keeps must contain messages.
+    lane = new LongLane(LANE, SHAPE);
     let head = 40n;
     let range = RANGE;
     const reader = {

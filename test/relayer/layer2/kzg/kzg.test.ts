@@ -4,10 +4,11 @@ import { getBytes, hexlify, toBeHex } from "ethers";
 import { SECRET_IN_G2, challengeOf, isBlobOf } from "../../../../protocol/layer2/batches/blobProof";
 import { BLOB_BYTES } from "../../../../protocol/layer2/batches/blobs";
 import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
-import { createCompiledKzg, createJavaScriptKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
+import { createJavaScriptKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
 import { COMMITMENT, INFINITY, MODULUS, PROOF, blobOf, powers } from "../../../support/layer2/kzgVectors";
+import { sharedCompiledKzg } from "../../../support/layer2/sharedKzg";
 
-const compiled = createCompiledKzg();
+const compiled = sharedCompiledKzg();
 const libraries: readonly (readonly [string, BlobKzg])[] = [
   ["micro-eth-signer", createJavaScriptKzg()],
   ...(compiled ? [["@crate-crypto/node-eth-kzg", compiled] as const] : []),
