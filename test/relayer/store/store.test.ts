@@ -83,7 +83,7 @@ function openEngine(location: StoreLocation): StoreEngine {
 
 /**
  * @param freshLocation Names a store that does not exist yet.
- * @param emptyStore Returns an open store without data, which the caller closes. By default, each test gets a new one.
+ * @param emptyStore Returns an open store without data, which stays open. By default, each test gets a new one.
  */
 function shouldBehaveLikeAStore(
   freshLocation: () => Promise<StoreLocation>,
@@ -402,6 +402,9 @@ function shouldBehaveLikeAStore(
     });
 
     it("tells listeners of a signature once it is stored", async () => {
+      // In a shared database, a notification of an earlier test could still arrive.
+      location = await freshLocation();
+      store = await open();
       let heard = 0;
       const stop = store.onAttested(() => heard++);
       await store.transaction(async (repositories) => {
