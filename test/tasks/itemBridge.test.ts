@@ -9,11 +9,11 @@ import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile"
 import { verifyApplications } from "../../deploy/verify/verifyApplications";
 import { remoteItemParameters } from "../../devnet/apps/items/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
-import { startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import type { RoleOutcome } from "../../tasks/role/act";
 import { idOf, params } from "../support/contracts/assets";
 import { RemoteChain } from "../support/contracts/crosschain";
+import { startInProcessNode, type InProcessNode } from "../support/endpoints/inProcessNode";
 import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
 import { afresh, differences, writeDeploymentFile, errorMessageOf, run, running, type TasksFixture } from "./support";
 
@@ -21,7 +21,7 @@ const REMOTE_CHAIN_ID = 31_338n;
 const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
 
 describe("tasks for items on other chains", () => {
-  let node: LocalNode;
+  let node: InProcessNode;
   let provider: LocalProvider;
   let home: TasksFixture;
   let remoteDeployment: Deployment;
@@ -47,7 +47,7 @@ describe("tasks for items on other chains", () => {
 
   before(async () => {
     [home, otherDeployment] = [await afresh(running), await writeDeploymentFile()];
-    node = await startHardhatNode({ chainId: Number(REMOTE_CHAIN_ID) });
+    node = await startInProcessNode({ chainId: Number(REMOTE_CHAIN_ID) });
     provider = new LocalProvider(node);
     await node.rpc("evm_mine", [await time.latest()]);
     const apps = remoteItemParameters(home.deployment.deploymentFile);

@@ -29,7 +29,7 @@ import {
   testArtifacts,
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
-import { startHardhatNode } from "../../devnet/nodes/nodes";
+import { startInProcessNode } from "../support/endpoints/inProcessNode";
 import {
   afresh,
   writeDeploymentFile,
@@ -330,7 +330,7 @@ describe("tasks", () => {
     });
 
     it("finds a message by its id on the chain that sent it", async () => {
-      const node = await startHardhatNode({ chainId: 31_338 });
+      const node = await startInProcessNode({ chainId: 31_338 });
       const source = providerAt(node.url, node.chainId);
       try {
         const { multisig, guardian } = await parts();

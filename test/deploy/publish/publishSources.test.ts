@@ -25,9 +25,12 @@ import {
   type ExplorerStub,
 } from "../../support/endpoints/explorerStub";
 import { rejection } from "../../support/expectError";
+import { scaled } from "../../support/operationCount";
 
 const CHAIN = 97n;
 const KEY = "a key";
+/** The contracts of a short run. They include one without constructor arguments and two that share their source. */
+const SAMPLE_CONTRACTS: readonly ContractName[] = ["Gateway", "Rollup", "TicTacToe", "EcosystemVault", "AirdropVault"];
 const compilations = buildCompilations(hre.config.paths.artifacts);
 
 interface SolcOutput {
@@ -73,9 +76,10 @@ describe("sources for an explorer", () => {
   it("hands in every contract once: name, exact compiler, settings, sources, constructor arguments, chain", async () => {
     const deployment = await loadFixture(deployHome);
     await start();
-    const published = await publish(deployment);
+    const all = Object.entries(deployment.deploymentFile.contracts) as [ContractName, ContractDeployment][];
+    const contracts = all.filter(([name]) => scaled(SAMPLE_CONTRACTS.includes(name), true));
+    const published = await publish(deployment, { only: contracts.map(([name]) => name) });
     expect(published.filter(({ outcome }) => outcome !== "verified")).to.deep.equal([]);
-    const contracts = Object.entries(deployment.deploymentFile.contracts) as [ContractName, ContractDeployment][];
     expect(published).to.have.lengthOf(contracts.length);
     for (const [name, { address, args }] of contracts) {
       const sent = stub.sources.get(address) ?? {};

@@ -27,8 +27,22 @@ import {
 } from "../../support/scenes/deployment";
 
 const compilations = buildCompilations(hre.config.paths.artifacts);
-/** The fixture for checks that apply to every chain. A business chain has far fewer values to read. */
-const deployAnyChain = scaled(deployBusiness, deployHome);
+
+/** Deploys each kind of chain in one fixture, because restoring a fixture discards all later ones. */
+async function deployChains() {
+  const home = await deployHome();
+  const bare = await deploy(await optionsFor(await homeParameters({ apps: {} })));
+  const business = await deployBusiness();
+  return {
+    home,
+    bare,
+    business,
+    /** For checks that need no optional application. */
+    core: scaled(bare, home),
+    /** For checks that apply to every chain. A business chain has far fewer values to read. */
+    anyChain: scaled(business, home),
+  };
+}
 
 interface Change {
   readonly parameters?: Partial<DeploymentParameters>;
@@ -69,7 +83,7 @@ async function asMultisig(deployment: Deployment, target: string, data: string):
 
 describe("verifyState", () => {
   it("passes on a deployment without optional applications, and reports one that the parameters add", async () => {
-    const deployment = await deploy(await optionsFor(await homeParameters({ apps: {} })));
+    const { bare: deployment } = await loadFixture(deployChains);
     expect(Object.keys(CORE_CONTRACTS)).to.include.members(Object.keys(deployment.deploymentFile.contracts));
     expect(await differences(deployment)).to.deep.equal([]);
     const [missing, ...others] = await differences(deployment, { parameters: { apps: { distribution: {} } } });
@@ -78,11 +92,12 @@ describe("verifyState", () => {
   });
 
   it("finds no difference after a deployment", async () => {
-    expect(await differences(await loadFixture(deployHome))).to.deep.equal([]);
+    const { home } = await loadFixture(deployChains);
+    expect(await differences(home)).to.deep.equal([]);
   });
 
   it("finds a member that nobody expects", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { user } = await parts();
     const account = await user.getAddress();
     const { accessManager } = deployment;
@@ -95,7 +110,7 @@ describe("verifyState", () => {
   });
 
   it("finds a sequencer that nobody expects", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { rollup } = deployment.parameters;
     if (rollup === undefined) throw new Error("no rollup");
     const found = await differences(deployment, { parameters: { rollup: { ...rollup, sequencer: undefined } } });
@@ -105,7 +120,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lost member", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { guardian } = await parts();
     const account = await guardian.getAddress();
     await deployment.accessManager.connect(guardian).renounceRole(2, account);
@@ -116,7 +131,7 @@ describe("verifyState", () => {
   });
 
   it("finds a function that was given to another role", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { accessManager, gateway } = deployment;
     const selectors = [gateway.interface.getFunction("addLane").selector];
     const target = await gateway.getAddress();
@@ -129,7 +144,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed limits and a pause of a lane", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const limits = { headerInterval: 2, maxGas: 5_000_000, maxBytes: 48_000 };
     const data = gateway.interface.encodeFunctionData("setLimits", [REMOTE_CHAIN, limits]);
@@ -141,7 +156,7 @@ describe("verifyState", () => {
   });
 
   it("finds a changed minimum gas of a lane", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setMinGas", [REMOTE_CHAIN, 1_000_000]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -151,7 +166,7 @@ describe("verifyState", () => {
   });
 
   it("finds changed fees of a lane", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 1, perGas: 2, perByte: 3 }]);
     await asMultisig(deployment, await gateway.getAddress(), data);
@@ -167,7 +182,7 @@ describe("verifyState", () => {
   });
 
   it("takes a decision for the present value, and the file with the value before it or after it", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { games, parameters, deploymentFile } = deployment;
     if (games === undefined || parameters.games === undefined) throw new Error("no games");
     const data = games.marketplace.interface.encodeFunctionData("setFee", [300]);
@@ -186,7 +201,7 @@ describe("verifyState", () => {
   });
 
   it("finds a lane that nobody expects, and one that is missing", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const unexpected = await differences(deployment, { parameters: { lanes: [] }, deploymentFile: { lanes: [] } });
     expect(unexpected).to.deep.equal([
       { subject: "lane 56", expected: "none", found: REMOTE_GATEWAY, verdict: "different" },
@@ -199,7 +214,7 @@ describe("verifyState", () => {
   });
 
   it("finds other values than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const found = await differences(deployment, {
       parameters: { minSigners: 5n, delays: { ...deployment.parameters.delays, timelock: 30n } },
     });
@@ -214,7 +229,7 @@ describe("verifyState", () => {
   });
 
   it("finds another vesting and another start than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { token } = deployment.parameters;
     if (token === undefined) throw new Error("no COS");
     const advisors = { ...token.vesting.advisors, beneficiary: deployment.parameters.guardian, cliff: 1n };
@@ -228,7 +243,7 @@ describe("verifyState", () => {
   });
 
   it("finds a phase that was changed, and other terms of the release", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { token } = deployment;
     if (token === undefined || deployment.parameters.token === undefined) throw new Error("no COS");
     const { release } = deployment.parameters.token;
@@ -246,7 +261,7 @@ describe("verifyState", () => {
   });
 
   it("finds the allowances of both vaults without logs, and accepts one up to its imported amount", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { cos, airdrop, ecosystemVault, airdropVault } = deployment.token!;
     const { user } = await parts();
     const spender = await user.getAddress();
@@ -280,7 +295,7 @@ describe("verifyState", () => {
   });
 
   it("finds another treasury, community and reward epoch of the bonds than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { delegation, guardian } = deployment.parameters;
     if (delegation === undefined) throw new Error("no bonds");
     const changed = { delegation: { treasury: guardian, community: guardian, epochSeconds: 61n, maxYearlyBps: 4n } };
@@ -295,7 +310,7 @@ describe("verifyState", () => {
   });
 
   it("finds other prices and another floor of the nodes than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { registry } = deployment.parameters;
     if (registry === undefined) throw new Error("no nodes");
     const nodes = { ...registry.nodes, cellularPrice: 1n, minTakenBps: 2n };
@@ -309,7 +324,7 @@ describe("verifyState", () => {
   });
 
   it("finds another minimum, cooldown and other terms of the pledges than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n], maxYearlyBps: 4n } };
     const found = await differences(deployment, { parameters: changed });
     expect(found.map(({ subject }) => subject)).to.deep.equal([
@@ -322,7 +337,7 @@ describe("verifyState", () => {
   });
 
   it("finds another treasury, share and other tokens of the revenue than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const changed = {
       revenue: { treasury: deployment.parameters.guardian, nodeShareBps: 1n, tokens: [deployment.parameters.guardian] },
     };
@@ -336,7 +351,7 @@ describe("verifyState", () => {
   });
 
   it("finds another division of what games earn than that of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { games } = deployment.parameters;
     if (games === undefined) throw new Error("no games");
     const other = { developerBps: 1n, stakersBps: 9_999n, treasuryBps: 0n, marketFeeBps: 1n };
@@ -350,7 +365,7 @@ describe("verifyState", () => {
   });
 
   it("finds another bond, other windows, prices and receivers of layer 2 than those of the parameters", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { rollup, guardian } = deployment.parameters;
     if (rollup === undefined) throw new Error("no rollup");
     const changed = {
@@ -382,7 +397,7 @@ describe("verifyState", () => {
   });
 
   it("finds another first signer set than that of the parameters", async () => {
-    const deployment = await loadFixture(deployBusiness);
+    const { business: deployment } = await loadFixture(deployChains);
     const { genesis } = deployment.parameters;
     const found = await differences(deployment, { parameters: { genesis: { ...genesis, epoch: genesis.epoch + 1n } } });
     expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway arguments"]);
@@ -391,7 +406,7 @@ describe("verifyState", () => {
   });
 
   it("finds an operator and a token of the revenue that the contracts know and the parameters do not", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { registry, revenue } = deployment.parameters;
     if (registry === undefined || revenue === undefined) throw new Error("not the home chain");
     const genesisOperators = registry.genesisOperators.slice(1);
@@ -405,7 +420,7 @@ describe("verifyState", () => {
   });
 
   it("finds contracts that the parameters do not lead to, and the other way round", async () => {
-    const [home, business] = [await loadFixture(deployHome), await loadFixture(deployBusiness)];
+    const { home, business } = await loadFixture(deployChains);
     const more = await codeOf(home, { parameters: business.parameters });
     expect(more.filter(({ subject }) => subject === "COSToken")).to.have.lengthOf(1);
     const fewer = await codeOf(business, { parameters: home.parameters });
@@ -413,7 +428,7 @@ describe("verifyState", () => {
   });
 
   it("finds COS that was minted to somebody else", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { EcosystemVault, AirdropVault } = contracts;
     if (EcosystemVault === undefined || AirdropVault === undefined) throw new Error("no vaults");
@@ -428,7 +443,7 @@ describe("verifyState", () => {
   });
 
   it("finds code that changed since it was recorded", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
@@ -438,7 +453,7 @@ describe("verifyState", () => {
   });
 
   it("compares every contract's code with that of this build", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { home: deployment } = await loadFixture(deployChains);
     const names = Object.keys(deployment.deploymentFile.contracts) as ContractName[];
     const halves = [0, 1].map((half) => names.filter((_, index) => index % 2 === half));
     const singles = names.map((name) => [name]);
@@ -468,7 +483,7 @@ describe("verifyState", () => {
   });
 
   it("says which contract was built from another commit, whether its code differs or not", async () => {
-    const deployment = await loadFixture(deployHome);
+    const { core: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway, QSCFactory } = contracts;
     if (Gateway === undefined || QSCFactory === undefined) throw new Error("not deployed");
@@ -488,7 +503,7 @@ describe("verifyState", () => {
   });
 
   it("finds an argument other than the one that the contract was created with", async () => {
-    const deployment = await loadFixture(deployAnyChain);
+    const { anyChain: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");

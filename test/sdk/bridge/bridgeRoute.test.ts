@@ -15,6 +15,7 @@ import {
 } from "../../../sdk/exports/bridge";
 import {
   DAY,
+  LIMITS,
   PAYLOAD,
   REMOTE_CHAIN,
   deployGateway,
@@ -27,6 +28,8 @@ import { codeOf, failureOf } from "../../support/failures";
 
 const HELD = 10_000n;
 const WEI_PER_GAS = 1_000_000n;
+/** The lane's maximum gas. It is low because the test chain needs a lot of memory to burn gas. */
+const MAX_GAS = 1_000_000n;
 
 /** The test chain under the remote chain's ID, because a gateway cannot have a lane to its own chain. */
 const provider: NetworkProvider = {
@@ -47,6 +50,7 @@ async function deployRoutes() {
   const lockbox = await ethers.deployContract("Lockbox", [token, fixture.gateway, lockboxRolesOf(of), links]);
   await qsc.connect(of.linker).link(REMOTE_CHAIN, lockbox, UNLIMITED);
   await fixture.gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 1n, perByte: 0n });
+  await fixture.gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas: MAX_GAS });
   const out = await BridgeRoute.connect(await lockbox.getAddress(), provider, provider);
   const back = await BridgeRoute.connect(await qsc.getAddress(), provider, provider);
   const request = { sender: of.alice.address, receiver: of.bob.address, amount: 400n };
@@ -103,7 +107,7 @@ describe("BridgeRoute", () => {
     const { back, token, request } = await load(withTransfer);
     await token.setTransferGas(300_000n);
     expect((await back.transfer(request)).value).to.equal(500_000n * WEI_PER_GAS);
-    await token.setTransferGas(5_000_000n);
+    await token.setTransferGas(MAX_GAS);
     expect(await codeOf(back.transfer(request))).to.equal("DELIVERY_WOULD_FAIL");
   });
 

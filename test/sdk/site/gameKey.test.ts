@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet, type BaseWallet } from "ethers";
+import { type BaseWallet } from "ethers";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { L2Account } from "../../../sdk/layer2/l2Account";
@@ -11,6 +11,7 @@ import { failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { until } from "../../support/until";
+import { randomWallet } from "../../support/randomWallet";
 
 const STAKE = 10n ** 17n;
 const FUNDS = 100n * STAKE;
@@ -50,7 +51,7 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
 describe("The key that the portal grants to a game", () => {
   it("lets a hostile game lose its budget, and nothing else [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ grant, as, stake }, key] = [await portalOf(scene), Wallet.createRandom()];
+      const [{ grant, as, stake }, key] = [await portalOf(scene), randomWallet()];
       await grant(key, 1);
       const wider = {
         key: key.address,
@@ -76,11 +77,11 @@ describe("The key that the portal grants to a game", () => {
 
   it("leaves another game's key valid, also if it names that key, or if all slots are taken [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ grant, stake }, first] = [await portalOf(scene), Wallet.createRandom()];
+      const [{ grant, stake }, first] = [await portalOf(scene), randomWallet()];
       await grant(first, 1);
       expect(await failureOf(grant(first, 2, 0n))).to.equal("FOREIGN_KEY");
-      for (let slot = 2; slot <= 4; slot++) await grant(Wallet.createRandom(), 2);
-      expect(await failureOf(grant(Wallet.createRandom(), 2))).to.equal("NO_FREE_SLOT");
+      for (let slot = 2; slot <= 4; slot++) await grant(randomWallet(), 2);
+      expect(await failureOf(grant(randomWallet(), 2))).to.equal("NO_FREE_SLOT");
       expect(await failureOf(stake(first, 1n, 3n))).to.equal("done");
     }));
 });

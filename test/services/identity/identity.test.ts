@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect } from "chai";
-import { Wallet, type BaseWallet } from "ethers";
+import { type BaseWallet } from "ethers";
 import fastify from "fastify";
 import type { Configuration } from "openid-client";
 import { startStandIn } from "../../../devnet/site/standInProvider";
@@ -28,6 +28,7 @@ import { startIdentity } from "../../../services/identity/startIdentity";
 import { addIdentityProxy } from "../../../services/web/identityProxy";
 import { startPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { randomWallet } from "../../support/randomWallet";
 
 const CHAIN_ID = 97;
 const LOCAL = { host: "127.0.0.1", port: 0 } as const;
@@ -178,7 +179,7 @@ describe("The service identity, judged by openid-client", () => {
   }
 
   it("gives two games the same sub, with tokens of an hour and none to refresh them [IDENTITY-1]", async () => {
-    const ada = Wallet.createRandom();
+    const ada = randomWallet();
     for (const game of [1, 2]) {
       const { config, back, redeem } = await logIn(ada, game, { prompt: "login", max_age: "0" });
       const tokens = await redeem(back);
@@ -189,11 +190,11 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("refuses a signature that is another's, for another site or request, used or expired [IDENTITY-2]", async () => {
-    const [ada, { query }, other] = [Wallet.createRandom(), await requestOf(1), await requestOf(1)];
+    const [ada, { query }, other] = [randomWallet(), await requestOf(1), await requestOf(1)];
     const [used, late] = [await proofOf(ada, query), await proofOf(ada, query)];
     await send(query, { proof: used });
     const proofs = [
-      await proofOf(ada, query, { signer: Wallet.createRandom() }),
+      await proofOf(ada, query, { signer: randomWallet() }),
       await proofOf(ada, query, { signedFor: "https://thief.example" }),
       ...[await proofOf(ada, other.query), await proofOf(ada), used, { ...late, signature: "0x" }],
     ];
@@ -204,7 +205,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("redirects only to a page that the game's manifest names, and gives no code without PKCE [IDENTITY-3]", async () => {
-    const ada = Wallet.createRandom();
+    const ada = randomWallet();
     const foreign = [
       [1, { redirect_uri: pageOf(2) }],
       [1, { redirect_uri: `${pageOf(1)}/more` }],
@@ -226,7 +227,7 @@ describe("The service identity, judged by openid-client", () => {
       [2, "http://[::1]:50124/back", "http://[::1]:50124"],
       [2, "com.example.game:/back", "com.example.game"],
     ] as const) {
-      const ada = Wallet.createRandom();
+      const ada = randomWallet();
       const { back, redeem } = await logIn(ada, game, { redirect_uri: uri });
       expect(back.redirect.split("?")[0]).to.equal(uri);
       expect((await redeem(back)).claims()).to.include({ sub: ada.address, aud: `${game}` });
@@ -235,7 +236,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("binds a native game's code to its port and to PKCE [IDENTITY-4]", async () => {
-    const [ada, native] = [Wallet.createRandom(), { redirect_uri: "http://127.0.0.1:50123/back" }];
+    const [ada, native] = [randomWallet(), { redirect_uri: "http://127.0.0.1:50123/back" }];
     const { back, redeem } = await logIn(ada, 2, native);
     expect(await failureOf(redeem({ redirect: back.redirect.replace(":50123", ":50124") }))).to.equal("invalid_grant");
     const unprotected = await logIn(ada, 2, { ...native, code_challenge: "", code_challenge_method: "" });
@@ -245,7 +246,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("redeems a code once, for its own game and verifier, and ends the login of a replayed one [IDENTITY-4]", async () => {
-    const ada = Wallet.createRandom();
+    const ada = randomWallet();
     const { config, back, redeem } = await logIn(ada, 1);
     expect(await failureOf(redeem(back, await configOf(2)))).to.equal("invalid_grant");
     expect(await failureOf(redeem(back, config, client.randomPKCECodeVerifier()))).to.equal("invalid_grant");
@@ -258,7 +259,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("issues an ID token that another game's client refuses [IDENTITY-4]", async () => {
-    const { config, back, redeem } = await logIn(Wallet.createRandom(), 1);
+    const { config, back, redeem } = await logIn(randomWallet(), 1);
     const tokens = await redeem(back);
     const given = async (to: Configuration): Promise<unknown> => {
       to[client.customFetch] = async (url) => (url.endsWith("/token") ? Response.json(tokens) : fetch(url));
@@ -271,7 +272,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("shows an account its own logins, and lets only it end one", async () => {
-    const [ada, thief] = [Wallet.createRandom(), await proofOf(Wallet.createRandom())];
+    const [ada, thief] = [randomWallet(), await proofOf(randomWallet())];
     const { config, back, redeem } = await logIn(ada, 1);
     const [{ access_token: token }, proof] = [await redeem(back), await proofOf(ada)];
     const end = (await accountOf(proof)).logins[0]?.id;
@@ -290,7 +291,7 @@ describe("The service identity, judged by openid-client", () => {
 
   for (const provider of PROVIDERS) {
     it(`logs in by a bound account, unless the game demands the key: ${provider}`, async () => {
-      const ada = Wallet.createRandom();
+      const ada = randomWallet();
       const [proof, { query, redeem }, strict] = [
         await proofOf(ada),
         await requestOf(1),
@@ -310,7 +311,7 @@ describe("The service identity, judged by openid-client", () => {
   }
 
   it("binds only with both logins from one browser, and never takes a binding from its account [IDENTITY-5]", async () => {
-    const [ada, thief] = [await proofOf(Wallet.createRandom()), await proofOf(Wallet.createRandom())];
+    const [ada, thief] = [await proofOf(randomWallet()), await proofOf(randomWallet())];
     const [own, foreign] = [await visit("apple", "eve"), await visit("apple", "thief")];
     expect(await failureOf(accountOf(ada, { bind: { ...foreign, flow: own.flow } }))).to.equal("PROVIDER_REJECTED");
     expect(await failureOf(accountOf({ ...thief, address: ada.address }, { bind: foreign }))).to.equal("BAD_PROOF");
@@ -330,7 +331,7 @@ describe("The service identity, judged by openid-client", () => {
 
   it("needs no setting, and keeps what is made under another host name apart", async () => {
     const [at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
-    const [ada, other] = [Wallet.createRandom(), at.replace("127.0.0.1", "localhost")];
+    const [ada, other] = [randomWallet(), at.replace("127.0.0.1", "localhost")];
     const { back, redeem } = await logIn(ada, 1, {}, other);
     const tokens = await redeem(back);
     expect(tokens.claims()?.iss).to.equal(`${other}/identity`);
@@ -397,7 +398,7 @@ describe("The service identity, judged by openid-client", () => {
     const postgres = await startPostgres();
     stops.push(() => postgres.stop());
     const [store, port] = [{ postgres: await postgres.createDatabase("identity") }, await freePort()];
-    const [ada, at] = [Wallet.createRandom(), `http://127.0.0.1:${port}`];
+    const [ada, at] = [randomWallet(), `http://127.0.0.1:${port}`];
     const [, [second]] = await Promise.all([startSite(store, { origin: at }, port), startSite(store, { origin: at })]);
     const { query, redeem } = await requestOf(1, {}, at);
     const proof = await proofOf(ada, query, { at });

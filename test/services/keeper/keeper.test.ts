@@ -21,9 +21,10 @@ import { DAY, ONE, startSavingsScene, type SavingsScene } from "../../support/sc
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { randomWallet } from "../../support/randomWallet";
 
 const KEY = new Wallet(id("keeper"));
-const [FRIEND, TRAP] = [Wallet.createRandom().address, Wallet.createRandom().address];
+const [FRIEND, TRAP] = [randomWallet().address, randomWallet().address];
 /** Code that uses up all gas. */
 const BURNER = "0xfe";
 const { signal } = new AbortController();

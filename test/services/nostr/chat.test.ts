@@ -64,20 +64,21 @@ describe("Friends and chat", () => {
   it("takes 30 messages a minute, and brings friends and history to a new device in pages", async () => {
     const [ann, bob] = [await player(), await player()];
     await befriend(ann, bob);
+    const longest = "长".repeat(1_000);
+    await bob.chat.send(ann.key, longest);
+    bob.close();
     relay.time.monotonic += 60_000;
     const texts = Array.from({ length: PAGE }, (_, at) => `${at}`);
     for (const text of texts) await ann.chat.send(bob.key, text);
     expect(await codeOf(ann.chat.send(bob.key, "more"))).to.equal("LIMITED");
-    const longest = "长".repeat(1_000);
-    await bob.chat.send(ann.key, longest);
     const again = keep(await openChat(relay.origin, bob.ownerKey));
     expect([again.chat.lists.entries.friends, again.chat.accounts.get(ann.key)]).to.deep.equal([
       [ann.key],
       ann.account,
     ]);
-    expect(again.texts()).to.deep.equal([...texts.slice(1), longest]);
+    expect(again.texts()).to.deep.equal(texts);
     await again.chat.loadEarlier();
-    expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[...texts, longest], false]);
+    expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[longest, ...texts], false]);
   });
 
   it("keeps a friend's message and a stranger's only one through a flood [NOSTR-9]", async () => {

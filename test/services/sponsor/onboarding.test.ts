@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet, hexlify, randomBytes } from "ethers";
+import { hexlify, randomBytes } from "ethers";
 import type { HttpError } from "../../../runtime/http/httpError";
 import type { Key } from "../../../runtime/signers/openKey";
 import { openSqlite } from "../../../runtime/sql/sqlite";
@@ -13,6 +13,7 @@ import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { startRemoteSigner } from "../../support/scenes/signerStub";
+import { randomWallet } from "../../support/randomWallet";
 
 const FUNDS = 10n ** 18n;
 const DAY_MS = 86_400_000;
@@ -40,7 +41,7 @@ describe("The sponsor's guests", () => {
 
   it("get an account and no gift on BSC [SPONSOR-3]", () =>
     funded(async (scene) => {
-      const [[onboarding], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
+      const [[onboarding], { address }] = [await twoProcesses(scene, 56n), randomWallet()];
       const own = client();
       for (const each of [own, own, client()]) await onboarding.open(address, each);
       expect([await outcomeOf(onboarding.fund(address, own)), await amountsOf(scene, address)]).to.deep.equal([
@@ -149,7 +150,7 @@ describe("The sponsor's guests", () => {
   it("get one gift each from two processes that are asked at once [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
-      const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
+      const [ada, bob, eve] = [1, 2, 3].map(() => randomWallet().address) as [string, string, string];
       await Promise.all([one, other].map((each) => outcomeOf(each.fund(ada, client("a")))));
       await Promise.all([one.fund(bob, client("b")), other.fund(eve, client("e"))]);
       for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
@@ -165,7 +166,7 @@ describe("The sponsor's guests", () => {
       const charged: bigint[] = [];
       for (const submit of submits) {
         const [onboarding, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
-        expect(await outcomeOf(onboarding.fund(Wallet.createRandom().address, client("a")))).to.equal("BUSY");
+        expect(await outcomeOf(onboarding.fund(randomWallet().address, client("a")))).to.equal("BUSY");
         charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
       }
       expect(charged).to.deep.equal([config.gift, 0n, 0n]);

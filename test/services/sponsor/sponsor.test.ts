@@ -1,6 +1,6 @@
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, getBytes, hexlify, parseEther } from "ethers";
+import { getBytes, hexlify, parseEther } from "ethers";
 import fastify from "fastify";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
@@ -33,6 +33,7 @@ import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signe
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { until } from "../../support/until";
 import { running } from "../../tasks/support";
+import { randomWallet } from "../../support/randomWallet";
 
 const POLL_MS = 150;
 const GIFT = parseEther("1");
@@ -41,7 +42,7 @@ const FIXED_FEE = parseEther("0.001");
 const LIMITS = { gift: 1, dailyGifts: 15, ipPercent: 20, dailyGas: 1, exitFee: 0.001, maxFastWithdrawal: 0.5 };
 
 describe("The sponsor", () => {
-  const key = Wallet.createRandom();
+  const key = randomWallet();
   const warnings: string[] = [];
   /** Passes the sponsor's requests on to the sequencer, unless that is down for it. */
   const relay = fastify({ forceCloseConnections: true });
@@ -92,7 +93,7 @@ describe("The sponsor", () => {
     (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances);
 
   async function guest() {
-    const wallet = Wallet.createRandom();
+    const wallet = randomWallet();
     expect(await post("fund", { address: wallet.address })).to.equal("OK");
     const [balance] = await balancesOf(wallet.address);
     const signer = await walletSigner(wallet, { chainId: 31_337n, rollup: await rollup.getAddress() });
@@ -106,7 +107,7 @@ describe("The sponsor", () => {
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
     const amount = parseEther(coins);
     const offer = fillOffer(hasFee ? exitFee(amount, FIXED_FEE) : 0n, await client.time());
-    return (await account.withdraw(balance, amount, Wallet.createRandom().address, offer)).exit;
+    return (await account.withdraw(balance, amount, randomWallet().address, offer)).exit;
   }
   const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
   const filled = (exit: Exit) =>
@@ -133,7 +134,7 @@ describe("The sponsor", () => {
       return reply.status(response.status).send(await response.text());
     });
     signer = await startRemoteSigner(key);
-    chains = [hardhatChain(file, endpoint.url)];
+    chains = [{ ...hardhatChain(file, endpoint.url), pollMs: POLL_MS }];
     site = siteOf({
       chains,
       stake: 0.1,
@@ -156,7 +157,7 @@ describe("The sponsor", () => {
       async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`),
       WAIT,
     );
-    expect(await post("fund", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
+    expect(await post("fund", { address: randomWallet().address })).to.equal("SPONSOR_BALANCE_LOW");
     await setBalance(key.address, parseEther("100"));
     await restart();
     await until("the sponsor deposits into the vault", async () => (await vault.heldOf(0)) > 0n, WAIT);
@@ -169,7 +170,7 @@ describe("The sponsor", () => {
   });
 
   it("gives a guest one gift, however often it asks", async () => {
-    const { address } = Wallet.createRandom();
+    const { address } = randomWallet();
     const responses = await Promise.all([1, 2, 3].map(() => post("fund", { address })));
     expect(responses.sort()).to.deep.equal(["ALREADY_FUNDED", "ALREADY_FUNDED", "OK"]);
     expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
@@ -210,12 +211,7 @@ describe("The sponsor", () => {
     ];
     // The vault would still accept this fill, but its deadline is too close for the sponsor.
     const offer = { fee: parseEther("0.01"), fillDeadline: (await client.time()) + 300n };
-    const { exit: late } = await ada.account.withdraw(
-      ada.balance,
-      parseEther("0.05"),
-      Wallet.createRandom().address,
-      offer,
-    );
+    const { exit: late } = await ada.account.withdraw(ada.balance, parseEther("0.05"), randomWallet().address, offer);
     await filled(await withdraw(ada, "0.1"));
     expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({
       max: `${parseEther("0.5")}`,
@@ -310,7 +306,7 @@ describe("The sponsor", () => {
     const move = async ({ account }: typeof ada, player: number, cell: number) => ({
       signed: hexlify(await account.signMove(seen, player, Uint8Array.of(cell))),
     });
-    const receiver = getBytes(Wallet.createRandom().address);
+    const receiver = getBytes(randomWallet().address);
     const leaving = await bob.account.signOnly({
       kind: "Withdraw",
       from: bob.balance.index,
@@ -400,7 +396,7 @@ describe("The sponsor", () => {
     const spent = async () =>
       (await spending.where("client", "=", `balance ${balance.index}`).executeTakeFirst())?.gwei;
     const { account, balance } = await guest();
-    const receiver = getBytes(Wallet.createRandom().address);
+    const receiver = getBytes(randomWallet().address);
     const signed = await account.signOnly({
       kind: "Withdraw",
       from: balance.index,
@@ -429,7 +425,7 @@ describe("The sponsor", () => {
 
   it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
     const names = deployment.names!;
-    const [ada, bob] = [Wallet.createRandom(), Wallet.createRandom()];
+    const [ada, bob] = [randomWallet(), randomWallet()];
     const nameRequest = async (label: string, player: typeof ada, signer = player) => {
       const deadline = (await time.latest()) + 3_600;
       const { domain, types, message } = nameConsent(31_337, `${names.target}`, nodeOf(`${label}.dice.cos`), deadline);
@@ -462,7 +458,7 @@ describe("The sponsor", () => {
   });
 
   it("limits the gifts of one network address and of all, also after a restart [SPONSOR-4]", async () => {
-    const ask = (from: string) => post("fund", { address: Wallet.createRandom().address }, from);
+    const ask = (from: string) => post("fund", { address: randomWallet().address }, from);
     for (const subnet of [1, 2, 3]) expect(await ask(`2001:db8:0:${subnet}::1`)).to.equal("OK");
     await restart();
     expect([
@@ -471,7 +467,7 @@ describe("The sponsor", () => {
       await ask("10.2.0.3"),
       await ask("10.2.0.4"),
     ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
-    expect(await post("accounts", { address: Wallet.createRandom().address }, "2001:db8:0:4::1")).to.equal("OK");
+    expect(await post("accounts", { address: randomWallet().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 
   it("charges a reverted fill to its own budget, and offers no fast withdrawals once that is exceeded [SPONSOR-4]", async () => {
@@ -500,7 +496,7 @@ describe("The sponsor", () => {
   });
 
   it("claims a withdrawal that its previous key filled, and none that somebody else filled", async () => {
-    const [ada, next] = [await sharedGuest(), Wallet.createRandom()];
+    const [ada, next] = [await sharedGuest(), randomWallet()];
     await sponsor.stop();
     const [foreign, own] = [await withdraw(ada, "0.05"), await withdraw(ada, "0.05")];
     await vault.fillExit(exitBytes(foreign), { value: foreign.amount - foreign.fee });

@@ -82,7 +82,7 @@ describe("A site's backup", () => {
     const place = async (settings = {}) => ({ port: await freePort(), ...settings });
     const sender = { keystore: "sponsor.json", passwordFile: "sponsor.password" };
     const settings = {
-      chains: [hardhatChain(fixture.file, rpcUrl)],
+      chains: [{ ...hardhatChain(fixture.file, rpcUrl), pollMs: POLL_MS }],
       stake: 0.1,
       pollMs: POLL_MS,
       peers: {},

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { expect } from "chai";
-import { Wallet, hashMessage } from "ethers";
+import { hashMessage } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
 import { ticketOf } from "../../../protocol/api/invitations";
@@ -18,6 +18,7 @@ import { Lobby, type QueuedPlayer } from "../../../services/web/lobby/lobby";
 import { addLobby } from "../../../services/web/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
+import { randomWallet } from "../../support/randomWallet";
 
 const TICKET: MatchmakingTicket = {
   gameId: 1,
@@ -352,7 +353,7 @@ describe("The lobby's socket", () => {
             "UNDERFUNDED",
           ]);
           // Another game's key, and an expired one.
-          const [key, { address, privateKey }] = [Wallet.createRandom(), walletOf(0)];
+          const [key, { address, privateKey }] = [randomWallet(), walletOf(0)];
           const settings = { key: key.address, gameId: 2, budget: 0n, expiry: BigInt(chainTime()) + 86_400n };
           await grantGameKey(
             server,

@@ -15,6 +15,7 @@ import { nostrSettings } from "../../../services/nostr/nostrConfig";
 import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
 import { until } from "../until";
 import { NO_RPC } from "./nostrScene";
+import { randomWallet } from "../randomWallet";
 
 const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
@@ -37,11 +38,7 @@ export async function startChatRelay(folder: string, store: StoreLocation = { sq
 }
 
 /** Opens an owner's chat on a device that has nothing stored. */
-export async function openChat(
-  origin: string,
-  ownerKey = Wallet.createRandom().privateKey,
-  realm: ChatRealm = CHAT_REALM,
-) {
+export async function openChat(origin: string, ownerKey = randomWallet().privateKey, realm: ChatRealm = CHAT_REALM) {
   const [wallet, secret, emitter] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
   const account = wallet.address.toLowerCase();
   let changes = 0;

@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { Signature, Wallet } from "ethers";
+import { Signature } from "ethers";
 import { generateSecretKey } from "nostr-tools/pure";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
@@ -13,6 +13,7 @@ import { tablesOffered } from "../../../sdk/site/tableSettings";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import { siteClient, type Route } from "../siteClient";
 import { LONG_WAIT, until } from "../until";
+import { randomWallet } from "../randomWallet";
 
 /** The tic-tac-toe cells that each seat marks, by the number of moves that it has made. Seat 0 wins. */
 const CELLS = [
@@ -80,11 +81,7 @@ async function inGroups<Item, Result>(items: readonly Item[], step: (item: Item)
 }
 
 async function signUp(server: Server) {
-  const [wallet, store, network] = [
-    Wallet.createRandom(),
-    memoryKeyStore(),
-    await ask<ReadyNetwork>(server, "/network"),
-  ];
+  const [wallet, store, network] = [randomWallet(), memoryKeyStore(), await ask<ReadyNetwork>(server, "/network")];
   const account = wallet.address.toLowerCase();
   const player = await enter(
     server,

@@ -1,14 +1,14 @@
 import { ContractFactory, type Signer } from "ethers";
 import { interfaceOf } from "../../../deploy/contracts";
-import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, testArtifacts } from "./deployment";
 import { actors, paramsOf } from "../contracts/qsc";
+import { startInProcessNode, type InProcessNode } from "../endpoints/inProcessNode";
 import { providerAt } from "../localAccounts";
 
 /** The chain at the other end of a deployment's lane, with tokens but without a gateway. */
 export interface CounterpartChain {
-  readonly node: LocalNode;
+  readonly node: InProcessNode;
   /** Creates a QSC of COS's form, whose home is the test's chain. */
   create(changes?: Partial<QSCParamsStruct>, gateway?: string): Promise<string>;
   /** An account with coins there. */
@@ -17,7 +17,7 @@ export interface CounterpartChain {
 }
 
 export async function startCounterpartChain(homeChainId: bigint): Promise<CounterpartChain> {
-  const node = await startHardhatNode({ chainId: Number(REMOTE_CHAIN) });
+  const node = await startInProcessNode({ chainId: Number(REMOTE_CHAIN) });
   const provider = providerAt(node.url, node.chainId);
   return {
     node,

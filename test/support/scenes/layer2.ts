@@ -30,6 +30,9 @@ const CHAIN_ID = 31_337n;
 const POLL_MS = 100;
 const GWEI = 10n ** 9n;
 
+/** All sequencers share one thread, which is slow to start. */
+let recovery: SignatureWorkers | undefined;
+
 /** A sequencer in this process, for a deployment on Hardhat's chain, using the chain's clock. It has posted batch 1. */
 export interface RunningLayer2 {
   readonly url: string;
@@ -69,7 +72,7 @@ export async function startLayer2(
   const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const startBlock = BigInt(deploymentFile.contracts.Rollup?.block ?? 0);
-  const recovery = SignatureWorkers.start(1);
+  recovery ??= SignatureWorkers.start(1);
   const shared = {
     startBlock,
     pollMs: POLL_MS,
@@ -110,7 +113,6 @@ export async function startLayer2(
       end.abort();
       await working.catch(() => undefined);
       await api.close();
-      await recovery.close();
       await store.close();
       await endpoint.stop();
     },

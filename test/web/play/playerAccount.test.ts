@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet, ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
+import { ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
@@ -34,6 +34,7 @@ import { assetsOnLayer2 } from "../../../web/src/features/wallet/layer2Assets";
 import { codeOf, failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { randomWallet } from "../../support/randomWallet";
 
 const STAKE = 10n ** 17n;
 const BUDGET = 5n * STAKE;
@@ -322,14 +323,14 @@ describe("A guest of the pages", () => {
     withScene(rules, FUNDS, async (scene) => {
       const { user, reviews } = accountAt(scene, {});
       const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
-      for (const { address } of [walletOf(1), Wallet.createRandom()]) await coins?.send(user, address, STAKE);
+      for (const { address } of [walletOf(1), randomWallet()]) await coins?.send(user, address, STAKE);
       expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));
 
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { filled: keccak256("0x") };
-      const [{ user, reviews, nativeToken }, to] = [accountAt(scene, script), Wallet.createRandom().address];
+      const [{ user, reviews, nativeToken }, to] = [accountAt(scene, script), randomWallet().address];
       await cashOut(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
       expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });

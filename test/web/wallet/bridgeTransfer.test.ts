@@ -13,12 +13,14 @@ import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
 import type { Token } from "../../../web/src/chain/site";
 import { momentText } from "../../../web/src/ui/text";
 import type { ConnectedAccount } from "../../../web/src/chain/transact";
-import { REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
+import { LIMITS, REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
 import { lockboxRolesOf } from "../../support/contracts/lockbox";
 import { UNLIMITED, actors, paramsOf, rolesOf } from "../../support/contracts/qsc";
 import { codeOf } from "../../support/failures";
 
 const WEI_PER_GAS = 1_000_000n;
+/** The lane's maximum gas. It is low because the test chain needs a lot of memory to burn gas. */
+const MAX_GAS = 1_000_000n;
 
 const rpc: Rpc = (method, ...params) =>
   network.provider.send(method, [...params]).catch(({ message, data }: RpcError) => {
@@ -41,6 +43,7 @@ async function wayBack() {
   await token.connect(of.alice).approve(lockbox, MaxUint256);
   await lockbox.connect(of.alice).qcpExchange(onRemote(of.alice.address), 1_000n);
   await gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 1n, perByte: 0n });
+  await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas: MAX_GAS });
 
   const chain: Chain = {
     chainId: Number(REMOTE_CHAIN),
@@ -90,7 +93,7 @@ describe("A crossing, by the pages' code", () => {
 
   it("is refused if the lane has too little gas for the token, or a message too little room for the amount", async () => {
     const { token, transfer, sender } = await loadFixture(wayBack);
-    await token.setTransferGas(5_000_000n);
+    await token.setTransferGas(MAX_GAS);
     expect(await codeOf(checkBridgeTransfer(sender, transfer))).to.equal("REVERTED");
     expect(await codeOf(checkBridgeTransfer(sender, { ...transfer, amount: 2n ** 96n }))).to.equal(
       "ExchangeAmountOutOfRange",
