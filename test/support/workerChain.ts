@@ -1,5 +1,6 @@
 import hre from "hardhat";
 import type { Context, RootHookObject } from "mocha";
+import { startChain } from "../../tools/hardhat/startChain";
 import { steadyClock } from "../../tools/hardhat/steadyClock";
 import { runsIn } from "./beforeTests";
 import { resetChain, restoreChain } from "./sharedFixture";
@@ -12,9 +13,13 @@ Object.assign(hre, { ethers: { ...hre.ethers } });
 /** The folders whose tests run no code that compares the chain's clock with the real one. */
 const WITH_STEADY_CLOCK = ["contracts", "security"];
 
+let started: Promise<void> | undefined;
+
 export const mochaHooks: RootHookObject = {
   /** Gives each file a chain on which no other file has left anything but a shared fixture. */
   async beforeAll(this: Context) {
+    started ??= startChain(hre);
+    await started;
     const isSteady = WITH_STEADY_CLOCK.some((folder) => runsIn(this, folder));
     if (isSteady === steadyClock.isOn) return restoreChain();
     steadyClock.isOn = isSteady;
