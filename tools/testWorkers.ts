@@ -7,12 +7,10 @@ export const TEST_V8_FLAGS = [
   "--max-semi-space-size=64",
   "--initial-old-space-size=512",
   "--no-memory-reducer",
-  // The workers already keep every core busy, so helper threads would only add overhead.
-  "--single-threaded-gc",
-  // Keep compiled functions between test files. Each file makes V8 optimize many of them again, which is much cheaper
-  // without inlining.
+  // By default, the heap could grow to four times the size of its live objects.
+  "--heap-growing-percent=50",
+  // Keep compiled functions between test files.
   "--no-flush-bytecode",
-  "--no-turbo-inlining",
   // `hardhat/traceRelease.ts` starts collections itself.
   "--expose-gc",
 ] as const;
