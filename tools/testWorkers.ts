@@ -39,10 +39,10 @@ function memoryLimit(): number {
 }
 
 /**
- * Returns the number of test files to run at a time: one for each core, but only as many as fit into the memory. Mocha
- * needs two to use workers at all.
+ * Returns the number of test files to run at a time. There is one more worker than cores, because one of them is often
+ * waiting for another process, but only as many as fit into the memory. Mocha needs two to use workers at all.
  */
 export function workerCount(cores = availableParallelism(), memoryBytes = memoryLimit()): number {
   const fitting = Math.floor(memoryBytes / BYTES_PER_WORKER);
-  return Math.max(2, Math.min(cores, fitting));
+  return Math.max(2, Math.min(cores + 1, fitting));
 }

@@ -4,9 +4,9 @@ import { workerCount } from "../../tools/testWorkers";
 const GB = 2 ** 30;
 
 describe("workerCount", () => {
-  it("returns the number of cores if the memory is sufficient", () => {
-    expect(workerCount(4, 24 * GB)).to.equal(4);
-    expect(workerCount(16, 64 * GB)).to.equal(16);
+  it("returns one more than the number of cores if the memory is sufficient", () => {
+    expect(workerCount(2, 24 * GB)).to.equal(3);
+    expect(workerCount(16, 64 * GB)).to.equal(17);
   });
 
   it("returns only as many workers as fit into the memory", () => {
