@@ -18,7 +18,7 @@ export const TEST_V8_FLAGS = [
 /** Settings of the memory allocator of Hardhat's chain, for processes that run many tests. */
 export const TEST_ENVIRONMENT = {
   // By default, freed memory returns to the operating system after 10 ms, and must be zeroed again for the next call.
-  MIMALLOC_PURGE_DELAY: "2000",
+  MIMALLOC_PURGE_DELAY: "100",
   // Large blocks would stay ten times as long.
   MIMALLOC_ARENA_PURGE_MULT: "1",
   // Requests run on changing threads. Without a limit, each of them would keep the memory of its largest request.

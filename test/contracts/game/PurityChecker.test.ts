@@ -131,9 +131,10 @@ describe("PurityChecker", () => {
 
     it("reverts where the gas that is left does not pay for a copy", async () => {
       const { checker } = await loadFixture(deployed);
-      await setCode(CODE_AT, `0x${"5b".repeat(MAX_CODE_BYTES)}`);
+      const size = scaled(4_096, MAX_CODE_BYTES);
+      await setCode(CODE_AT, `0x${"5b".repeat(size)}`);
       // Enough gas to read the code, but not for 200 per deployed byte.
-      await expect(checker.copyOf.staticCall(CODE_AT, { gasLimit: 4_500_000 })).to.be.revertedWithCustomError(
+      await expect(checker.copyOf.staticCall(CODE_AT, { gasLimit: 183 * size })).to.be.revertedWithCustomError(
         checker,
         "FailedDeployment",
       );
