@@ -284,7 +284,7 @@ export const CORE_CONTRACTS = {
     type: typechain<Typechain.RollupVault>(),
     ...withParameters(
       "rollup",
-      ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }, { repaid, repaymentBps }) => [
+      ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }, rollup) => [
         AccessManager,
         {
           rollup: Rollup,
@@ -292,8 +292,10 @@ export const CORE_CONTRACTS = {
           revenue: GameRevenue,
           marketplace: Marketplace,
           cos: COSToken,
-          repaid,
-          repaymentBps,
+          bnbCap: rollup.bnbDepositCap,
+          cosCap: rollup.cosDepositCap,
+          repaid: rollup.repaid,
+          repaymentBps: rollup.repaymentBps,
         },
       ],
     ),

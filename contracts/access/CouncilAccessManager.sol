@@ -17,6 +17,8 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     /// @inheritdoc ICouncilAccessManager
     uint48 public constant COUNCIL_TERM_SECONDS = 730 days;
     /// @inheritdoc ICouncilAccessManager
+    uint48 public constant SUSPENSION_SECONDS = 90 days;
+    /// @inheritdoc ICouncilAccessManager
     uint256 public constant MAX_SCHEDULED_BYTES = 16_384;
     /// @notice The ID of the role that acts in emergencies.
     uint64 public constant GUARDIAN_ROLE = 2;
@@ -30,8 +32,11 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     /// @inheritdoc ICouncilAccessManager
     bool public isGuardianVacant;
 
-    /// @dev How often `cancelAll` was called for each account. An operation is valid only in the generation in which it
-    /// was scheduled.
+    /// @dev The number of appointments so far. Suspensions are stored under it, so each appointment ends all of them.
+    uint32 private _term;
+    mapping(uint32 term => mapping(address account => uint48)) private _suspendedUntil;
+    /// @dev How often all of an account's operations were cancelled. An operation is valid only in the generation in
+    /// which it was scheduled.
     mapping(address caller => uint96) private _generations;
     mapping(bytes32 operationId => Origin) private _origins;
     mapping(address account => bool) private _wasGuardian;
@@ -45,6 +50,7 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
         uint48 expiresAt = uint48(block.timestamp) + COUNCIL_TERM_SECONDS;
         council = account;
         councilExpiresAt = expiresAt;
+        ++_term;
         emit CouncilAppointed(account, expiresAt);
     }
 
@@ -52,8 +58,22 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     function cancelAll(address caller) external {
         (bool isAdmin, ) = hasRole(ADMIN_ROLE, msg.sender);
         if (msg.sender != caller && !isAdmin) _requireCouncil();
-        ++_generations[caller];
-        emit AllOperationsCanceled(caller);
+        _cancelAll(caller);
+    }
+
+    /// @inheritdoc ICouncilAccessManager
+    function suspend(address account) external {
+        _requireCouncil();
+        uint48 until = uint48(block.timestamp) + SUSPENSION_SECONDS;
+        if (until > councilExpiresAt) until = councilExpiresAt;
+        _setSuspension(account, until);
+        _cancelAll(account);
+    }
+
+    /// @inheritdoc ICouncilAccessManager
+    function liftSuspension(address account) external {
+        _requireCouncil();
+        _setSuspension(account, 0);
     }
 
     /// @inheritdoc ICouncilAccessManager
@@ -74,7 +94,8 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
 
     /// @notice Schedules a call that the sender may make after its execution delay, as in OpenZeppelin's
     /// `AccessManager`. Only a member of the function's role that has an execution delay can call this.
-    /// @dev Also reverts with `ScheduledCallTooLarge` if `data` is longer than `MAX_SCHEDULED_BYTES`.
+    /// @dev Also reverts with `ScheduledCallTooLarge` if `data` is longer than `MAX_SCHEDULED_BYTES`, and with
+    /// `AccountSuspended` if the council has suspended the sender.
     /// @param target The contract to call.
     /// @param data The calldata.
     /// @param when The Unix time from which the call can be executed, or 0 for as early as possible.
@@ -86,6 +107,8 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
         uint48 when
     ) public override returns (bytes32 operationId, uint32 nonce) {
         if (data.length > MAX_SCHEDULED_BYTES) revert ScheduledCallTooLarge(data.length, MAX_SCHEDULED_BYTES);
+        uint48 until = suspendedUntil(msg.sender);
+        if (block.timestamp < until) revert AccountSuspended(msg.sender, until);
         operationId = hashOperation(msg.sender, target, data);
         // The base contract still stores an operation that `cancelAll` cancelled, and would reject it as a duplicate.
         if (_isCanceled(operationId) && super.getSchedule(operationId) != 0) cancel(msg.sender, target, data);
@@ -97,6 +120,11 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     /// has been executed, cancelled or has expired.
     function getSchedule(bytes32 id) public view override returns (uint48) {
         return _isCanceled(id) ? 0 : super.getSchedule(id);
+    }
+
+    /// @inheritdoc ICouncilAccessManager
+    function suspendedUntil(address account) public view returns (uint48) {
+        return _suspendedUntil[_term][account];
     }
 
     /// @inheritdoc ICouncilAccessManager
@@ -125,6 +153,16 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
 
     function _canCancel(address caller, address target, bytes calldata data) internal view override returns (bool) {
         return isActiveCouncil(msg.sender) || super._canCancel(caller, target, data);
+    }
+
+    function _cancelAll(address caller) private {
+        ++_generations[caller];
+        emit AllOperationsCanceled(caller);
+    }
+
+    function _setSuspension(address account, uint48 until) private {
+        _suspendedUntil[_term][account] = until;
+        emit SuspensionSet(account, until);
     }
 
     function _isCanceled(bytes32 operationId) private view returns (bool) {

@@ -163,6 +163,13 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
             });
     }
 
+    /// @dev On the home chain, only the validator registry installs signer sets. Otherwise, keys that have lost their
+    /// collateral could stay in the gateway through `rotate` or `restoreEpoch`.
+    function _installEpoch(Rotation memory rotation) internal override {
+        if (registry != address(0)) _requireRegistry();
+        super._installEpoch(rotation);
+    }
+
     function _setLimits(uint64 chainId, Lane storage lane, LaneLimits calldata limits) private {
         if (limits.headerInterval == 0) revert ZeroHeaderInterval();
         if (limits.maxGas < DEFAULT_GAS_LIMIT) revert GasBelowDefault(limits.maxGas, DEFAULT_GAS_LIMIT);

@@ -8,7 +8,9 @@ import {Rotation} from "./types/QCP.sol";
 /// expiry time, and a rotation replaces the current epoch with a new one. A quorum is at least two thirds of an epoch's
 /// signers: `k` distinct signers out of `n`, where `3k ≥ 2n`.
 /// @dev An epoch is valid for at most 7 days. After a rotation, the previous epoch stays valid for up to `OVERLAP`
-/// seconds. Source: QOS paper (Cassini, two thirds of independent relayers).
+/// seconds. On the home chain, where a validator registry is set, only that registry can install an epoch.
+///
+/// Source: QOS paper (Cassini, two thirds of independent relayers).
 interface IQuorum {
     /// @notice Emitted when `epoch` becomes the current epoch.
     event EpochRotated(uint64 indexed epoch, uint64 validUntil, address[] signers);
@@ -53,10 +55,10 @@ interface IQuorum {
     /// @notice The constructor was given an overlap that is longer than the rotation delay.
     error OverlapTooLong(uint256 overlap, uint256 rotationDelay);
 
-    /// @notice Installs the next epoch, authorized by a quorum of the current one. Anyone can call this, even while
-    /// lanes are paused.
-    /// @dev Reverts with `EpochNotAccepted` if the current epoch has expired, and with `RotationTooEarly` if rotations
-    /// arrive faster than `ROTATION_DELAY` allows.
+    /// @notice Installs the next epoch on a remote chain, authorized by a quorum of the current one. Anyone can call
+    /// this, even while lanes are paused.
+    /// @dev Reverts with `EpochNotAccepted` if the current epoch has expired, with `RotationTooEarly` if rotations
+    /// arrive faster than `ROTATION_DELAY` allows, and with `WrongCaller` on the home chain.
     /// @param signers Bitmap in which bit `i` is set if signer `i` of the current set, sorted by address, signed.
     /// Exactly a quorum of bits must be set.
     /// @param signatures Concatenated 64-byte EIP-2098 signatures over `rotationDigest(rotation)`, in the order of the
@@ -66,12 +68,12 @@ interface IQuorum {
     /// @notice Installs the next epoch without signatures. Only the validator registry on this chain can call this.
     function setEpoch(Rotation calldata rotation) external;
 
-    /// @notice Installs a new epoch after the current one has expired and can no longer sign a rotation. Requires the
-    /// `RECOVERY` role.
+    /// @notice Installs a new epoch on a remote chain after the current one has expired and can no longer sign a
+    /// rotation. Requires the `RECOVERY` role.
     /// @dev To keep this role from replacing the validators, every quorum of the new set must contain more than a third
     /// of the last set that was not itself restored. If the two sets have `m` and `n` keys, they must share at least
     /// `⌊m/3⌋ + ⌊n/3⌋ + 1`, or the call reverts with `TooFewSignersRetained`. Reverts with `EpochStillValid` if the current
-    /// epoch has not expired.
+    /// epoch has not expired, and with `WrongCaller` on the home chain, where `publishEpoch` replaces an expired set.
     function restoreEpoch(Rotation calldata rotation) external;
 
     /// @notice Immediately invalidates all epochs below `floor`, including one that is still in its overlap period.

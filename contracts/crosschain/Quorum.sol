@@ -98,7 +98,8 @@ abstract contract Quorum is IQuorum {
         return rotation.digest(block.chainid, address(this));
     }
 
-    function _installEpoch(Rotation memory rotation) internal {
+    /// @dev Every way to install a signer set passes through this function.
+    function _installEpoch(Rotation memory rotation) internal virtual {
         QuorumStorage storage $ = _quorum();
         uint64 current = $.current;
         if (rotation.epoch <= current) revert EpochNotNewer(rotation.epoch, current);

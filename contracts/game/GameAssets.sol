@@ -67,7 +67,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     function defineItem(uint256 gameId, ItemParams calldata params) external returns (uint256 itemId) {
         // Check
         _requireAuthorized(gameId, msg.sender);
-        _requireRunning(gameId);
+        _requireMintable(gameId);
         if (params.kind == Kind.Character && !params.unique) revert CharacterNotUnique();
         if (params.cap == 0) revert ZeroCap();
         _requireRoyalty(params.royaltyReceiver, params.royaltyBps, MAX_ROYALTY_BPS);
@@ -125,7 +125,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function mint(address to, uint256 itemId, uint256 amount) external returns (uint256 firstId) {
         _requireAuthorized(itemId.gameOf(), msg.sender);
-        _requireRunning(itemId.gameOf());
+        _requireMintable(itemId.gameOf());
         return _mintItem(to, itemId, amount);
     }
 
@@ -138,7 +138,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     ) external returns (uint256[] memory firstIds) {
         // Check
         _requireAuthorized(gameId, msg.sender);
-        _requireRunning(gameId);
+        _requireMintable(gameId);
         if (itemIds.length != amounts.length) revert ERC1155InvalidArrayLength(itemIds.length, amounts.length);
 
         // Effect
@@ -169,7 +169,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         if (block.timestamp >= voucher.expiry) revert VoucherExpired(block.timestamp, voucher.expiry);
         if (_usedNonces[gameId].get(voucher.nonce)) revert VoucherUsed(gameId, voucher.nonce);
         _requireAuthorized(gameId, signer);
-        _requireRunning(gameId);
+        _requireMintable(gameId);
         if (!AccountSignature.isBy(signer, voucherDigest(voucher), signature)) revert VoucherNotSigned(signer);
 
         // Effect
@@ -433,9 +433,10 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         if (!REGISTRY.isDeveloperOrOperator(gameId, account)) revert NotAuthorizedForGame(gameId, account);
     }
 
-    /// @dev Reverts if the game is retired. `rulesForNew` is called only because it performs this check.
-    function _requireRunning(uint256 gameId) private view {
-        REGISTRY.rulesForNew(gameId);
+    /// @dev Reverts if the guardian has retired the game. A developer's own retirement does not stop minting, because
+    /// later versions of a game use the items of its first version.
+    function _requireMintable(uint256 gameId) private view {
+        if (REGISTRY.isRetiredByGuardian(gameId)) revert IGameRegistry.GameIsRetired(gameId);
     }
 
     function _requireOfGame(uint256 id, uint256 gameId) private pure {

@@ -121,16 +121,15 @@ contract GameQuests is IGameQuests {
     }
 
     /// @inheritdoc IGameQuests
-    function defineQuest(QuestTerms calldata terms) external onlyAuthorized(terms.gameId) returns (uint256 questId) {
-        REGISTRY.rulesForNew(terms.gameId);
+    function defineQuest(
+        QuestTerms calldata terms
+    ) external onlyAuthorized(terms.gameId) onlyAuthorized(AssetId.gameOf(terms.item)) returns (uint256 questId) {
+        _requireNotRetired(terms.gameId);
         if (terms.until < block.timestamp) revert QuestEndPassed(terms.until, block.timestamp);
         if (terms.played == 0 && terms.won == 0 && terms.achievements == 0) revert QuestEmpty();
         if (terms.amount == 0 || terms.claims == 0) revert QuestEmpty();
         uint256 sessions = terms.played > terms.won ? terms.played : terms.won;
         if (sessions > MAX_SESSIONS) revert QuestTooLong(sessions, MAX_SESSIONS);
-        // The reward must belong to the quest's game, so that a game operator of two games cannot mint items of one for
-        // players of the other.
-        if (AssetId.gameOf(terms.item) != terms.gameId) revert RewardGameMismatch(terms.item, terms.gameId);
         questId = ++questCount;
         _quests[questId] = Quest({terms: terms, definer: msg.sender, since: uint40(block.timestamp), claimed: 0});
         emit QuestDefined(questId, terms.gameId, msg.sender, terms);
@@ -144,10 +143,13 @@ contract GameQuests is IGameQuests {
         if (block.timestamp > terms.until) revert QuestEndPassed(terms.until, block.timestamp);
         if (hasClaimed[questId][account]) revert QuestClaimedAlready(questId, account);
         if (quest.claimed == terms.claims) revert QuestExhausted(questId);
-        // The quest's definer must still be authorized. Otherwise a removed game operator or a former developer could
-        // keep minting through its quests.
-        if (!REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer))
-            revert QuestDefinerGone(questId, quest.definer);
+        _requireNotRetired(terms.gameId);
+        // The quest's definer must still be authorized for both games. Otherwise a removed game operator or a former
+        // developer could keep minting through its quests.
+        if (
+            !REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer) ||
+            !REGISTRY.isDeveloperOrOperator(AssetId.gameOf(terms.item), quest.definer)
+        ) revert QuestDefinerGone(questId, quest.definer);
         _requireSessions(account, terms, quest.since, sessionIds);
         _requireAchievements(account, terms, quest.since);
 
@@ -261,6 +263,12 @@ contract GameQuests is IGameQuests {
             if (bits & 1 != 0 && earned < since) revert AchievementMissing(bit, earned, since);
             bits >>= 1;
         }
+    }
+
+    /// @dev Reverts if the developer or the guardian has retired the game. Its rules may be faulty, so their results
+    /// must not earn rewards. `rulesForNew` is called only because it performs this check.
+    function _requireNotRetired(uint256 gameId) private view {
+        REGISTRY.rulesForNew(gameId);
     }
 
     function _known(uint256 questId) private view returns (Quest storage quest) {

@@ -32,7 +32,8 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     /// @inheritdoc IGameRegistry
     mapping(uint256 gameId => address) public offeredDeveloper;
     /// @inheritdoc IGameRegistry
-    mapping(uint256 gameId => bool) public isReinstatable;
+    mapping(uint256 gameId => bool) public isRetiredByGuardian;
+    mapping(uint256 gameId => bool) private _isRetiredByDeveloper;
     mapping(uint256 gameId => Game) private _games;
     mapping(uint256 gameId => string) private _metadata;
     /// @dev The number of times that each game was transferred to a new developer.
@@ -114,25 +115,28 @@ contract GameRegistry is IGameRegistry, AccessManaged {
 
     /// @inheritdoc IGameRegistry
     function retire(uint256 gameId) external onlyDeveloper(gameId) {
-        Game storage game = _games[gameId];
-        if (game.retired && !isReinstatable[gameId]) revert GameIsRetired(gameId);
-        (game.retired, isReinstatable[gameId]) = (true, false);
+        if (_isRetiredByDeveloper[gameId]) revert GameIsRetired(gameId);
+        _isRetiredByDeveloper[gameId] = true;
+        _games[gameId].retired = true;
         emit GameRetired(gameId, msg.sender);
     }
 
     /// @inheritdoc IGameRegistry
     function retireUnsafe(uint256 gameId) external restricted {
         Game storage game = _known(gameId);
-        if (game.retired) revert GameIsRetired(gameId);
-        (game.retired, isReinstatable[gameId]) = (true, true);
+        if (isRetiredByGuardian[gameId]) revert GameIsRetired(gameId);
+        isRetiredByGuardian[gameId] = true;
+        game.retired = true;
         emit GameRetired(gameId, msg.sender);
     }
 
     /// @inheritdoc IGameRegistry
     function reinstate(uint256 gameId) external restricted {
-        if (!isReinstatable[gameId]) revert GameNotReinstatable(gameId);
-        (_games[gameId].retired, isReinstatable[gameId]) = (false, false);
-        emit GameReinstated(gameId);
+        if (!isRetiredByGuardian[gameId]) revert GameNotReinstatable(gameId);
+        bool retired = _isRetiredByDeveloper[gameId];
+        isRetiredByGuardian[gameId] = false;
+        _games[gameId].retired = retired;
+        emit GameReinstated(gameId, retired);
     }
 
     /// @inheritdoc IGameRegistry

@@ -172,8 +172,8 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     error SlotEmpty(uint256 character, uint256 slot);
 
     /// @notice Defines a new item for a game. Only the game's developer and operators can call this.
-    /// @dev Reverts with `GameIsRetired` for a retired game. Invalid parameters revert with `CharacterNotUnique`,
-    /// `ZeroCap`, `RoyaltyTooHigh` or `RoyaltyReceiverMissing`.
+    /// @dev Reverts with `GameIsRetired` if the guardian has retired the game. Invalid parameters revert with
+    /// `CharacterNotUnique`, `ZeroCap`, `RoyaltyTooHigh` or `RoyaltyReceiverMissing`.
     function defineItem(uint256 gameId, ItemParams calldata params) external returns (uint256 itemId);
 
     /// @notice Replaces an item's metadata URI. Only the game's developer and operators can call this.
@@ -193,9 +193,9 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
 
     /// @notice Mints `amount` units of an item to `to`. The tokens of a unique item receive consecutive serial
     /// numbers. Only the game's developer and operators can call this.
-    /// @dev Reverts with `GameIsRetired` for a retired game, with `UnknownAsset` for an undefined item, with
-    /// `MintsNothing` if `amount` is zero, and with `ItemCapExceeded` above the cap. A recipient that is a contract
-    /// must accept ERC-1155 tokens.
+    /// @dev Reverts with `GameIsRetired` if the guardian has retired the game, with `UnknownAsset` for an undefined
+    /// item, with `MintsNothing` if `amount` is zero, and with `ItemCapExceeded` above the cap. A recipient that is a
+    /// contract must accept ERC-1155 tokens.
     /// @return firstId The item ID for a stackable item, or the ID of the first new token for a unique item.
     function mint(address to, uint256 itemId, uint256 amount) external returns (uint256 firstId);
 

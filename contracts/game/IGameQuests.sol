@@ -16,7 +16,7 @@ import {IGameRegistry} from "./IGameRegistry.sol";
 /// more than an equal share of the pot, so a single-player session never counts as a win.
 /// @param claims Maximum number of players who can claim the quest.
 /// @param achievements Bitmap of required achievements. Each must have been earned since the quest was defined.
-/// @param item The item ID of the reward. It must belong to the same game.
+/// @param item The item ID of the reward. It can belong to another game, such as the first version of this one.
 /// @param amount Number of units of the reward that each player receives.
 struct QuestTerms {
     uint64 gameId;
@@ -54,7 +54,7 @@ struct Layer2Seat {
 /// Progress is not tracked during play. Instead, the caller supplies the IDs of settled sessions, and this contract
 /// evaluates their final states. On-chain sessions are read from `ENGINE`. Layer 2 sessions must first be proven with
 /// `recordLayer2Session`.
-/// @dev To mint a game's rewards, this contract must be one of that game's operators.
+/// @dev To mint a reward, this contract must be an operator of the game to which the item belongs.
 ///
 /// Source: COS paper (quests and achievements).
 interface IGameQuests {
@@ -77,11 +77,10 @@ interface IGameQuests {
     error QuestEmpty();
     /// @notice The quest requires, or the claim lists, more than `MAX_SESSIONS` sessions.
     error QuestTooLong(uint256 sessions, uint256 max);
-    /// @notice The reward item does not belong to the quest's game.
-    error RewardGameMismatch(uint256 item, uint256 gameId);
     /// @notice The maximum number of players have already claimed the quest.
     error QuestExhausted(uint256 questId);
-    /// @notice The account that defined the quest is no longer the game's developer or one of its operators.
+    /// @notice The account that defined the quest is no longer the developer or an operator of the quest's game, or of
+    /// the game to which the reward belongs.
     error QuestDefinerGone(uint256 questId, address definer);
     /// @notice The account has already claimed this quest.
     error QuestClaimedAlready(uint256 questId, address account);
@@ -121,18 +120,19 @@ interface IGameQuests {
     function grantAchievements(uint256 gameId, address account, uint256 bits) external;
 
     /// @notice Defines a quest. Only sessions that end and achievements that are earned from now on count toward it,
-    /// and it cannot be changed later. Only the game's developer and operators can call this.
-    /// @dev Reverts with `NotAuthorizedForGame` for any other caller, and with `GameIsRetired` for a retired game.
-    /// Invalid terms revert with `QuestEndPassed`, `QuestEmpty`, `QuestTooLong` or `RewardGameMismatch`.
+    /// and it cannot be changed later. The caller must be the developer or an operator of both the quest's game and the
+    /// game to which the reward belongs.
+    /// @dev Reverts with `NotAuthorizedForGame` for any other caller, and with `GameIsRetired` if the quest's game is
+    /// retired. Invalid terms revert with `QuestEndPassed`, `QuestEmpty` or `QuestTooLong`.
     /// @return questId The ID of the new quest. IDs start at 1.
     function defineQuest(QuestTerms calldata terms) external returns (uint256 questId);
 
     /// @notice Checks that `account` has completed a quest and mints the reward to it. Anyone can call this, once per
     /// account and quest.
-    /// @dev Reverts with `UnknownQuest`, `QuestEndPassed`, `QuestClaimedAlready`, `QuestExhausted` or
-    /// `QuestDefinerGone` if the quest is not available. Reverts with `SessionNotCounted`, `QuestNotFulfilled` or
-    /// `AchievementMissing` if its requirements are not met. It also reverts if the reward cannot be minted, for
-    /// example because the item's cap is reached or the game is retired.
+    /// @dev Reverts with `UnknownQuest`, `QuestEndPassed`, `QuestClaimedAlready`, `QuestExhausted`,
+    /// `GameIsRetired` or `QuestDefinerGone` if the quest is not available. Reverts with `SessionNotCounted`,
+    /// `QuestNotFulfilled` or `AchievementMissing` if its requirements are not met. It also reverts if the reward cannot
+    /// be minted, for example because the item's cap is reached.
     /// @param sessionIds IDs of the account's sessions that ended since the quest was defined, in ascending order.
     /// The list can have at most `MAX_SESSIONS` entries.
     function claimQuest(uint256 questId, address account, uint256[] calldata sessionIds) external;
@@ -147,7 +147,7 @@ interface IGameQuests {
     /// @notice Returns a quest. Reverts with `UnknownQuest` for an unknown ID.
     /// @return terms The quest's requirements and reward.
     /// @return definer The account that defined the quest. The quest can be claimed only while this account is the
-    /// game's developer or one of its operators.
+    /// developer or an operator of both the quest's game and the reward's game.
     /// @return since Unix timestamp from which sessions and achievements count.
     /// @return claimed Number of players who have claimed the quest.
     function questOf(

@@ -8,7 +8,8 @@ import {IGame} from "./IGame.sol";
 /// @param rules The registry's copy of the game's rules contract.
 /// @param rakeBps The share of each pot that is taken as the game's revenue, in basis points. It never changes.
 /// @param callGas Gas that each call to the rules receives, on chain, in channels and on layer 2. It never changes.
-/// @param retired True if the game accepts no new sessions, channels or items. Games in progress can still finish.
+/// @param retired True if the developer or the guardian has retired the game, so that it accepts no new sessions or
+/// channels. Games in progress can still finish.
 /// @param developer The account that administers the game and receives the developer's share of its revenue.
 /// @param developerBps The developer's share of the revenue, in basis points.
 /// @param stakersBps The stakers' share of the revenue, in basis points.
@@ -48,7 +49,8 @@ interface IGameRegistry {
     /// @notice Emitted when a game is retired by its developer or by the guardian.
     event GameRetired(uint256 indexed gameId, address by);
     /// @notice Emitted when the guardian's retirement of a game is reversed.
-    event GameReinstated(uint256 indexed gameId);
+    /// @param retired True if the game still accepts no new sessions, because its developer has retired it too.
+    event GameReinstated(uint256 indexed gameId, bool retired);
     /// @notice Emitted when a developer adds or removes a game operator. The operator's rights end with the game's next
     /// `DeveloperChanged` event.
     event OperatorSet(uint256 indexed gameId, address indexed developer, address indexed operator, bool admitted);
@@ -65,7 +67,7 @@ interface IGameRegistry {
     error GameIdMismatch(uint256 gameId, uint256 expected);
     /// @notice The game is retired.
     error GameIsRetired(uint256 gameId);
-    /// @notice The game is unknown, is not retired, or was retired by its developer.
+    /// @notice The game is unknown, or the guardian has not retired it.
     error GameNotReinstatable(uint256 gameId);
     /// @notice The caller is not the game's developer.
     error NotDeveloper(address caller, address developer);
@@ -116,21 +118,22 @@ interface IGameRegistry {
     /// @param admitted True to add the operator, or false to remove it.
     function setOperator(uint256 gameId, address operator, bool admitted) external;
 
-    /// @notice Permanently retires a game. No new sessions or channels can start, and no items can be defined or
-    /// minted. Games in progress can still finish. Only the game's developer can call this.
-    /// @dev If the guardian has retired the game, this makes the retirement permanent. Reverts with `GameIsRetired` if
-    /// it is already permanent.
+    /// @notice Permanently retires a game's rules, for example because a new version replaces them. No new sessions or
+    /// channels can start, and its quests end. Games in progress can still finish, and its items can still be defined,
+    /// minted and sold. Only the game's developer can call this.
+    /// @dev Reverts with `GameIsRetired` if the developer has already retired the game.
     function retire(uint256 gameId) external;
 
-    /// @notice Retires a game that harms its players. The effect is the same as that of `retire`, but `reinstate` can
-    /// reverse it. Requires the `GUARDIAN` role.
-    /// @dev Reverts with `UnknownGame`, or with `GameIsRetired` if the game is already retired.
+    /// @notice Retires a game that harms its players, until `reinstate` is called. This has the effects of `retire`, and
+    /// also prevents the game's items from being defined or minted. Requires the `GUARDIAN` role.
+    /// @dev It also works for a game that its developer has retired. Reverts with `UnknownGame`, or with `GameIsRetired`
+    /// if the guardian has already retired the game.
     function retireUnsafe(uint256 gameId) external;
 
-    /// @notice Reverses `retireUnsafe`, so that the game accepts new sessions, channels and items again. Requires the
-    /// `RECOVERY` role.
-    /// @dev Reverts with `GameNotReinstatable` unless `isReinstatable` is true. If the game was closed on layer 2, it
-    /// stays closed there until someone calls `IRollupVault.reopenGame`.
+    /// @notice Reverses `retireUnsafe`. The game's items can be minted again, and it accepts new sessions and channels
+    /// unless its developer has retired it. Requires the `RECOVERY` role.
+    /// @dev Reverts with `GameNotReinstatable` unless `isRetiredByGuardian` is true. If the game was closed on layer 2,
+    /// it stays closed there until someone calls `IRollupVault.reopenGame`.
     function reinstate(uint256 gameId) external;
 
     /// @notice Sets the revenue split for games that are registered from now on. Requires the `PARAMETERS` role.
@@ -150,7 +153,7 @@ interface IGameRegistry {
     function gameOf(uint256 gameId) external view returns (Game memory);
 
     /// @notice Returns a game's rules contract and gas per call, provided that the game is still active. Other
-    /// contracts call this before they start a session, open a channel or mint an item.
+    /// contracts call this before they start a session, open a channel or pay a quest.
     /// @dev Reverts with `UnknownGame` or `GameIsRetired`.
     function rulesForNew(uint256 gameId) external view returns (IGame rules, uint32 callGas);
 
@@ -161,8 +164,9 @@ interface IGameRegistry {
     /// @notice Returns a game's developer and revenue split. Reverts with `UnknownGame` for an unknown ID.
     function sharesOf(uint256 gameId) external view returns (Shares memory);
 
-    /// @notice Returns true if the guardian has retired the game, and its developer has not made that permanent.
-    function isReinstatable(uint256 gameId) external view returns (bool);
+    /// @notice Returns true if the guardian has retired the game and it has not been reinstated. The game's items cannot
+    /// be defined or minted in this state.
+    function isRetiredByGuardian(uint256 gameId) external view returns (bool);
 
     /// @notice Returns the account to which a game is offered, or the zero address if there is no pending offer.
     function offeredDeveloper(uint256 gameId) external view returns (address);

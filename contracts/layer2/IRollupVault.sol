@@ -18,12 +18,14 @@ struct LeafProof {
     bytes32[] siblings;
 }
 
-/// @notice Constructor parameters of the vault. Only `repaid` and `repaymentBps` can be changed later.
+/// @notice Constructor parameters of the vault. The caps and the repayment can be changed later.
 /// @param rollup The rollup whose final states authorize withdrawals.
 /// @param assets The ERC-1155 contract of game items.
 /// @param revenue The contract that receives game revenue.
 /// @param marketplace The layer 1 marketplace, whose fee also applies to sales on layer 2.
 /// @param cos The COS token, which is listed as asset 1.
+/// @param bnbCap The deposit cap of BNB, in wei. See `setDepositCap`.
+/// @param cosCap The deposit cap of COS, in wei.
 /// @param repaid The account that is reimbursed for the cost of posting batches, out of fees collected in BNB.
 /// @param repaymentBps The share of those fees set aside for it, in basis points. See `setPostingRepayment`.
 struct VaultParams {
@@ -32,6 +34,8 @@ struct VaultParams {
     IGameRevenue revenue;
     IMarketplace marketplace;
     address cos;
+    uint128 bnbCap;
+    uint128 cosCap;
     address repaid;
     uint16 repaymentBps;
 }
@@ -40,7 +44,10 @@ struct VaultParams {
 /// @notice Holds all tokens and game items that are deposited to layer 2. A deposit adds an entry to the rollup's L1
 /// queue. A withdrawal on layer 2 creates a leaf in the state tree, called an exit, which anyone can claim here with a
 /// Merkle proof once its batch is final. If the rollup is frozen, the `escape` functions pay out the last final state
-/// directly. The vault cannot be paused, and no role can move its funds.
+/// directly.
+///
+/// Roles can limit what enters the vault, but never what leaves it. Each token has a deposit cap, and the guardian can
+/// stop all deposits. Withdrawals cannot be paused, and no role can move the vault's funds.
 ///
 /// Tokens are identified by an asset number. BNB is 0, COS is 1, and other tokens are numbered as they are listed.
 ///
@@ -51,6 +58,10 @@ struct VaultParams {
 interface IRollupVault is IPayouts {
     /// @notice Emitted when a token is assigned an asset number. The zero address stands for BNB.
     event AssetListed(uint32 indexed asset, address indexed token);
+    /// @notice Emitted when an asset's deposit cap is set, including when the asset is listed.
+    event DepositCapSet(uint32 indexed asset, uint128 cap);
+    /// @notice Emitted when all deposits are stopped or resumed.
+    event DepositsStoppedSet(bool stopped);
     /// @notice Emitted when BNB or a token is deposited. `entry` is the deposit's position in the L1 queue.
     event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount);
     /// @notice Emitted when game items are deposited.
@@ -131,7 +142,11 @@ interface IRollupVault is IPayouts {
     error ZeroDeposit();
     /// @notice The deposit's receiver is the zero address.
     error DepositToNobody();
-    /// @notice The deposit would raise the vault's holdings of the asset or item to `total`, which exceeds `max`.
+    /// @notice The guardian has stopped all deposits. Withdrawals still work.
+    error DepositsAreStopped();
+    /// @notice The deposit would raise the vault's holdings of the asset to `total`, which exceeds its deposit cap.
+    error DepositCapExceeded(uint32 asset, uint256 total, uint256 cap);
+    /// @notice The deposit would raise the vault's holdings of the item to `total`, which exceeds `max`.
     error DepositTooLarge(uint256 total, uint256 max);
     /// @notice The vault did not receive the exact amount, for example because the token charges a transfer fee.
     error WrongAmountReceived(uint256 received, uint256 amount);
@@ -159,12 +174,28 @@ interface IRollupVault is IPayouts {
     /// @notice Lists an ERC-20 token for use on layer 2 and returns its asset number. Requires the `ROLLUP_ADMIN` role.
     /// @dev Never list a rebasing token, or one whose transfers debit the sender more than the transferred amount. The
     /// vault cannot detect either. Reverts with `NotAToken` or `AssetListedAlready`.
-    function listAsset(address token) external returns (uint32 asset);
+    /// @param cap The token's deposit cap, in its smallest unit. See `setDepositCap`.
+    function listAsset(address token, uint128 cap) external returns (uint32 asset);
+
+    /// @notice Sets the amount of an asset above which the vault accepts no further deposits of it. The cap applies to
+    /// `heldOf`, so it is shared by all users. Requires the `ROLLUP_ADMIN` role.
+    /// @dev A cap below the current holdings blocks only new deposits. Reverts with `AssetNotListed` for an unknown
+    /// asset.
+    /// @param cap The cap, in the asset's smallest unit.
+    function setDepositCap(uint32 asset, uint128 cap) external;
+
+    /// @notice Stops all deposits of tokens, items and mint allowances, for example after a bug was found. Playing,
+    /// forced transactions and every kind of withdrawal continue. Requires the `GUARDIAN` role.
+    function stopDeposits() external;
+
+    /// @notice Reverses `stopDeposits`. Requires the `RECOVERY` role.
+    function resumeDeposits() external;
 
     /// @notice Deposits BNB or a listed token for `to` on layer 2. BNB is taken from `msg.value`, in addition to the
     /// price of the L1 queue entry. A token must be approved first. Anyone can call this.
-    /// @dev Reverts with `RollupNotLaunched` before the first batch, `DepositTooLarge` if the vault would hold 2^128 or
-    /// more of the asset, and `WrongAmountReceived` if the token transfers a different amount.
+    /// @dev Reverts with `RollupNotLaunched` before the first batch, `DepositsAreStopped` after `stopDeposits`,
+    /// `DepositCapExceeded` if the vault would hold more than `depositCapOf(asset)`, and `WrongAmountReceived` if the
+    /// token transfers a different amount.
     /// @param balance Leaf index of the receiver's balance in this asset. With 0, or any other leaf, a new account is
     /// created.
     /// @return entry Position of the deposit in the L1 queue.
@@ -172,7 +203,8 @@ interface IRollupVault is IPayouts {
 
     /// @notice Deposits game items for `to` on layer 2. The caller must have approved the vault in `GameAssets`. Bound
     /// (non-transferable) items cannot be deposited. Anyone can call this.
-    /// @dev Reverts with `DepositTooLarge` if the vault would hold 2^64 or more of the item, including mint allowances.
+    /// @dev Reverts with `DepositsAreStopped` after `stopDeposits`, and with `DepositTooLarge` if the vault would hold
+    /// 2^64 or more of the item, including mint allowances.
     /// @param account Leaf index of an account that `to` owns, or 0 to create a new account.
     /// @return entry Position of the deposit in the L1 queue.
     function depositItems(
@@ -311,6 +343,12 @@ interface IRollupVault is IPayouts {
 
     /// @notice Returns the number of listed assets, including BNB and COS.
     function assetCount() external view returns (uint32);
+
+    /// @notice Returns true if the guardian has stopped all deposits.
+    function areDepositsStopped() external view returns (bool);
+
+    /// @notice Returns the highest value to which a deposit can raise `heldOf(asset)`, in the asset's smallest unit.
+    function depositCapOf(uint32 asset) external view returns (uint128);
 
     /// @notice Returns the amount of an asset that has been deposited and not yet paid out. It covers everything on
     /// layer 2, including fees, unclaimed withdrawals and deposits still in the L1 queue.

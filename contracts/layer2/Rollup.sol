@@ -5,6 +5,7 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {IGateway} from "../crosschain/IGateway.sol";
+import {IValidatorRegistry} from "../validators/IValidatorRegistry.sol";
 import {CalldataSegments} from "./CalldataSegments.sol";
 import {L1Queue} from "./L1Queue.sol";
 import {IBatchData} from "./IBatchData.sol";
@@ -118,6 +119,10 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         bytes32 batchHash = _requireCanonical(batch);
         uint64 validUntil = GATEWAY.epochValidUntil(epoch);
         if (block.timestamp > validUntil) revert CertificateFromOldEpoch(epoch, validUntil);
+        address registry = GATEWAY.registry();
+        if (registry == address(0) || !IValidatorRegistry(registry).isAccountable(epoch)) {
+            revert IValidatorRegistry.EpochNotAccountable(epoch);
+        }
         bytes32 digest = certificateDigest(batchHash, batch.number, epoch);
         BatchCertificate.requireQuorum(GATEWAY.signersOf(epoch), digest, signers, signatures);
         isCertified[batchHash] = true;

@@ -68,6 +68,10 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     IRevenueSplitter private immutable _SPLITTER;
 
     /// @inheritdoc IRollupVault
+    bool public areDepositsStopped;
+    /// @inheritdoc IRollupVault
+    mapping(uint32 asset => uint128) public depositCapOf;
+    /// @inheritdoc IRollupVault
     mapping(uint32 asset => uint256) public heldOf;
     /// @inheritdoc IRollupVault
     mapping(uint256 id => uint256) public heldItemsOf;
@@ -95,14 +99,31 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         MARKETPLACE = params.marketplace;
         _REGISTRY = params.revenue.REGISTRY();
         _SPLITTER = params.revenue.SPLITTER();
-        _addAsset(BNB);
-        _list(params.cos);
+        _addAsset(BNB, params.bnbCap);
+        _list(params.cos, params.cosCap);
         _setRepayment(params.repaid, params.repaymentBps);
     }
 
     /// @inheritdoc IRollupVault
-    function listAsset(address token) external restricted returns (uint32 asset) {
-        return _list(token);
+    function listAsset(address token, uint128 cap) external restricted returns (uint32 asset) {
+        return _list(token, cap);
+    }
+
+    /// @inheritdoc IRollupVault
+    function setDepositCap(uint32 asset, uint128 cap) external restricted {
+        // This call reverts if the asset is not listed.
+        tokenOf(asset);
+        _setDepositCap(asset, cap);
+    }
+
+    /// @inheritdoc IRollupVault
+    function stopDeposits() external restricted {
+        _setDepositsStopped(true);
+    }
+
+    /// @inheritdoc IRollupVault
+    function resumeDeposits() external restricted {
+        _setDepositsStopped(false);
     }
 
     /// @inheritdoc IRollupVault
@@ -116,7 +137,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         address token = tokenOf(asset);
         _requireDeposit(amount, to);
         uint256 total = heldOf[asset] + amount;
-        if (total > type(uint128).max) revert DepositTooLarge(total, type(uint128).max);
+        uint256 cap = depositCapOf[asset];
+        if (total > cap) revert DepositCapExceeded(asset, total, cap);
 
         // Effect
         heldOf[asset] = total;
@@ -420,7 +442,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return _tokens[asset];
     }
 
-    function _list(address token) private returns (uint32 asset) {
+    function _list(address token, uint128 cap) private returns (uint32 asset) {
         // Check
         if (token.code.length == 0 || token == address(ASSETS)) revert NotAToken(token);
         (bool success, bytes memory returnData) = token.staticcall(abi.encodeCall(IERC20.balanceOf, (address(this))));
@@ -429,13 +451,24 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         for (uint256 i = 0; i < count; ++i) if (_tokens[i] == token) revert AssetListedAlready(token, uint32(i));
 
         // Effect
-        return _addAsset(token);
+        return _addAsset(token, cap);
     }
 
-    function _addAsset(address token) private returns (uint32 asset) {
+    function _addAsset(address token, uint128 cap) private returns (uint32 asset) {
         asset = uint32(_tokens.length);
         _tokens.push(token);
         emit AssetListed(asset, token);
+        _setDepositCap(asset, cap);
+    }
+
+    function _setDepositCap(uint32 asset, uint128 cap) private {
+        depositCapOf[asset] = cap;
+        emit DepositCapSet(asset, cap);
+    }
+
+    function _setDepositsStopped(bool stopped) private {
+        areDepositsStopped = stopped;
+        emit DepositsStoppedSet(stopped);
     }
 
     function _setRepayment(address receiver, uint16 shareBps) private {
@@ -603,7 +636,9 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return address(uint160(leaf.get(LedgerLeaves.OWNER)));
     }
 
-    function _requireDeposit(uint256 amount, address to) private pure {
+    /// @dev Every kind of deposit passes through this function, and no withdrawal does.
+    function _requireDeposit(uint256 amount, address to) private view {
+        if (areDepositsStopped) revert DepositsAreStopped();
         if (amount == 0) revert ZeroDeposit();
         if (to == address(0)) revert DepositToNobody();
     }

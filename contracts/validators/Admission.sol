@@ -6,8 +6,8 @@ import {IAdmission, Proposal} from "./IAdmission.sol";
 
 /// @title Admission
 /// @notice Implements the proposals and votes by which existing validators admit new ones. See `IAdmission`.
-/// @dev The inheriting registry defines who is a candidate or a member, keeps `members` up to date, and counts the
-/// inactive operators.
+/// @dev The inheriting registry defines who is a candidate or a member, keeps `members` and `jailed` up to date, and
+/// restricts who can admit by recovery.
 abstract contract Admission is IAdmission {
     uint256 private constant BPS = 10_000;
     /// @dev The bounds of the admission threshold, in basis points of the electorate. Votes must exceed the
@@ -26,6 +26,8 @@ abstract contract Admission is IAdmission {
 
     /// @inheritdoc IAdmission
     uint256 public members;
+    /// @inheritdoc IAdmission
+    uint256 public jailed;
 
     mapping(address candidate => Proposal) private _proposals;
     /// @dev For each candidate and voter, the expiry time of the last proposal on which the voter voted. The expiry
@@ -70,15 +72,7 @@ abstract contract Admission is IAdmission {
 
     /// @inheritdoc IAdmission
     function admit(address candidate) external {
-        // Check
-        _openProposal(candidate);
-        uint256 votes = presentVotes(candidate);
-        uint256 needed = votesNeeded(candidate);
-        if (votes < needed) revert TooFewVotes(candidate, votes, needed);
-
-        // Effect
-        emit AdmissionExecuted(candidate, votes, members);
-        _enter(candidate);
+        _admit(candidate, votesNeeded(candidate));
     }
 
     /// @inheritdoc IAdmission
@@ -97,15 +91,31 @@ abstract contract Admission is IAdmission {
 
     /// @inheritdoc IAdmission
     function electorate() public view returns (uint256) {
-        // With so few members no signer set can be published, so jailed operators must not block their replacement.
-        // Operators that left are counted here, because they could otherwise cause the shortage and then come back.
-        if (members + _revokedCount() < MIN_ELECTORATE) return MIN_ELECTORATE;
-        return Math.max(MIN_ELECTORATE, members + _jailedCount());
+        return Math.max(MIN_ELECTORATE, members + jailed);
     }
 
     /// @inheritdoc IAdmission
     function votesNeeded(address candidate) public view returns (uint256) {
         return _joinsWithoutVote(candidate) ? 0 : (ADMISSION_BPS * electorate()) / BPS + 1;
+    }
+
+    /// @inheritdoc IAdmission
+    function recoveryVotesNeeded() public view returns (uint256) {
+        // `MIN_ELECTORATE` does not apply, because the last one or two operators must be able to recover the set.
+        uint256 operators = members + jailed;
+        return operators == 0 ? 0 : operators / 3 + 1;
+    }
+
+    /// @dev Admits a candidate whose open proposal has at least `needed` votes from current members.
+    function _admit(address candidate, uint256 needed) internal {
+        // Check
+        _openProposal(candidate);
+        uint256 votes = presentVotes(candidate);
+        if (votes < needed) revert TooFewVotes(candidate, votes, needed);
+
+        // Effect
+        emit AdmissionExecuted(candidate, votes, members);
+        _enter(candidate);
     }
 
     function _open(address candidate) internal {
@@ -122,12 +132,6 @@ abstract contract Admission is IAdmission {
     function _isMember(address account) internal view virtual returns (bool);
 
     function _isCandidate(address account) internal view virtual returns (bool);
-
-    /// @dev Returns the number of operators that are inactive because they were jailed.
-    function _jailedCount() internal view virtual returns (uint256);
-
-    /// @dev Returns the number of operators that are inactive because they left voluntarily.
-    function _revokedCount() internal view virtual returns (uint256);
 
     function _joinsWithoutVote(address account) internal view virtual returns (bool);
 

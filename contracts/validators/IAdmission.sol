@@ -16,6 +16,9 @@ struct Proposal {
 /// Each member has one vote, and can only vote in favor. A vote counts only if the voter is a member when `admit` is
 /// called. The threshold is a share of the electorate, which consists of the members and the jailed operators, so
 /// jailing an opponent does not help a candidate.
+///
+/// If too few members can vote, the `ADMIN` role can admit a candidate for which more than a third of the operators
+/// have voted. See `admitByRecovery`.
 /// @dev Source: COS paper (admission by more than half). A threshold below the gateway's quorum of two thirds lets
 /// fewer validators than a quorum admit their own accounts until they have one.
 interface IAdmission {
@@ -61,8 +64,21 @@ interface IAdmission {
     /// `presentVotes` is less than `votesNeeded`.
     function admit(address candidate) external;
 
+    /// @notice Admits a candidate for which more than a third of the operators have voted. It repairs a validator set
+    /// that cannot reach the normal threshold, for example after a quorum was slashed or has stopped signing. Requires
+    /// the `ADMIN` role, so the call must be scheduled and the security council can cancel it.
+    /// @dev The proposal must be open when the call is executed. The role's delay can be longer than `VOTING_SECONDS`,
+    /// in which case the candidate calls `propose` again, and the members vote, shortly before the execution. Reverts
+    /// with `NotACandidate` or `ProposalExpired` if there is no open proposal, and with `TooFewVotes` if `presentVotes`
+    /// is less than `recoveryVotesNeeded`.
+    function admitByRecovery(address candidate) external;
+
     /// @notice Returns the number of current members, which excludes inactive, closed and slashed operators.
     function members() external view returns (uint256);
+
+    /// @notice Returns the number of operators that were jailed for downtime, and have not returned or been closed or
+    /// slashed since.
+    function jailed() external view returns (uint256);
 
     /// @notice Returns the candidate's latest proposal. All fields are zero if it never had one.
     function proposalOf(address candidate) external view returns (Proposal memory);
@@ -70,14 +86,17 @@ interface IAdmission {
     /// @notice Returns the number of voters on the candidate's latest proposal that are currently members.
     function presentVotes(address candidate) external view returns (uint256);
 
-    /// @notice Returns the number of operators to which the admission threshold is applied. This is the number of
-    /// members plus that of the jailed operators that have not been closed, and at least 4. It is exactly 4 while
-    /// fewer than 4 operators are members or are inactive because they left voluntarily.
+    /// @notice Returns the number of operators to which the admission threshold is applied. This is `members`
+    /// plus `jailed`, and at least 4.
     function electorate() external view returns (uint256);
 
     /// @notice Returns the smallest number of votes that exceeds `ADMISSION_BPS` of the electorate, or 0 if `candidate`
     /// is a genesis operator that can currently join without a vote. See `IValidatorRegistry.register`.
     function votesNeeded(address candidate) external view returns (uint256);
+
+    /// @notice Returns the number of votes that `admitByRecovery` requires. This is the smallest number that exceeds a
+    /// third of `members` plus `jailed`, or 0 if both are zero.
+    function recoveryVotesNeeded() external view returns (uint256);
 
     // solhint-disable func-name-mixedcase
     /// @notice Returns the share of the electorate that a candidate's votes must exceed, in basis points.

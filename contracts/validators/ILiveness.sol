@@ -88,9 +88,7 @@ interface ILiveness {
     /// @param min The block after that of the previous check, or 256 blocks ago, whichever is later.
     /// @param max The block before the current one.
     error SourceBlockOutOfRange(uint256 sourceBlock, uint256 min, uint256 max);
-    /// @notice The header's epoch was not published by the validator registry.
-    error NotAnEpochOfRegistry(uint64 epoch);
-    /// @notice The header's epoch has expired in the gateway.
+    /// @notice The header's epoch has expired or is unknown to the gateway.
     error CheckEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil);
     /// @notice Fewer than two thirds of the signer set signed the header.
     error NoQuorum(uint256 signatures, uint256 setSize);
@@ -108,7 +106,7 @@ interface ILiveness {
     /// @notice Opens the liveness check of the current slot with a signed header of this chain's gateway. Anyone can
     /// call this.
     /// @dev Reverts with `CheckExists` if the slot has a check. Reverts with `WrongSource`, `SourceBlockOutOfRange`,
-    /// `NotAnEpochOfRegistry` or `CheckEpochExpired` if the header is not eligible, and with `NoQuorum` if too few
+    /// `CheckEpochExpired` or `EpochNotAccountable` if the header is not eligible, and with `NoQuorum` if too few
     /// keys signed. The signatures are validated as in `addSignatures`.
     /// @param target The ID of the target chain of the header's lane.
     /// @param header A header whose source block is at most 256 blocks old and later than that of the previous check.

@@ -145,9 +145,7 @@ interface ISlashing {
 
     /// @notice Slashes a validator that signed a rotation whose signers or expiry differ from the epoch that the
     /// registry published. Anyone can call this.
-    /// @dev If the registry did not publish the epoch, a rotation for this chain's own gateway is always invalid. A
-    /// rotation for another gateway is then invalid if its signers differ from those that this chain's gateway stores
-    /// for the epoch.
+    /// @dev A rotation for an epoch that the registry did not publish is always invalid.
     ///
     /// Reverts with `UnknownTarget` for an unrelated gateway, with `StatementIsValid` if the rotation is correct, and with
     /// `NotInEpochBefore` unless the key's `since` in the registry is an earlier epoch.

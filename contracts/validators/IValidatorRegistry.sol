@@ -45,12 +45,10 @@ enum OperatorStatus {
 /// - `None`: The operator has never been inactive.
 /// - `Revoked`: The operator left voluntarily by calling `revoke`.
 /// - `Missed`: The operator was jailed for missing too many signatures.
-/// - `Jailed`: The operator was jailed by the guardian.
 enum Absence {
     None,
     Revoked,
-    Missed,
-    Jailed
+    Missed
 }
 
 /// @notice The details that an operator submits to `register`.
@@ -101,7 +99,7 @@ struct SignerKey {
 /// - `Rotations`: Signing two different signer set rotations for the same `epoch`.
 /// - `InvalidHead`: Signing a state that an outbox on this chain never had.
 /// - `InvalidResult`: Signing acknowledgments that an inbox on this chain never recorded.
-/// - `InvalidRotation`: Signing a rotation that contradicts the epoch stored on this chain.
+/// - `InvalidRotation`: Signing a rotation to a signer set that this registry did not publish.
 /// - `InvalidCertificate`: Certifying a rollup batch that was proven invalid.
 enum Offence {
     Messages,
@@ -124,7 +122,8 @@ enum Offence {
 /// including their own.
 ///
 /// `publishEpoch` installs the keys of the active set in the gateway as a numbered signer set, called an epoch. Changes
-/// to the active set therefore reach the gateway only with the next epoch.
+/// to the active set therefore reach the gateway only with the next epoch. The gateway on this chain accepts signer
+/// sets from no other source.
 /// @dev The registry runs on the home chain, where the collateral is held. Epoch numbers are the same on all chains,
 /// because gateways on other chains receive each epoch through a signed rotation with the fields of `epochRecord`.
 /// Source: QOS paper (validators), COS paper (core nodes, admission).
@@ -190,11 +189,6 @@ interface IValidatorRegistry is IAdmission {
     error ZeroSigner();
     /// @notice The public URL is empty or longer than `max` bytes.
     error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max);
-    /// @notice The guardian jailed a member less than a day ago, and must wait until `earliest`.
-    error JailTooEarly(uint256 timestamp, uint256 earliest);
-    /// @notice The operator that the guardian jailed last is still inactive. The guardian must wait until that operator
-    /// has returned, or has been closed or slashed.
-    error AnotherOperatorJailed();
     /// @notice The operator has been inactive for 7 days or more, and can no longer return.
     error ReturnTooLate(uint256 timestamp, uint256 deadline);
     /// @notice The operator can still return. Try again at `closableAt`.
@@ -205,9 +199,11 @@ interface IValidatorRegistry is IAdmission {
 
     /// @notice The next epoch cannot be published before `earliest`. See `publishableFrom`.
     error PublishedTooEarly(uint256 timestamp, uint256 earliest);
-    /// @notice There are too few active operators to publish a signer set, or too few members for the guardian to jail
-    /// one.
+    /// @notice There are too few active operators to publish a signer set.
     error TooFewOperators(uint256 active, uint256 min);
+    /// @notice Signatures of this epoch are not accepted, because its signers could not all be slashed for them. See
+    /// `isAccountable`. Use the latest epoch, or call `publishEpoch` if that contains a slashed key.
+    error EpochNotAccountable(uint64 epoch);
     /// @notice `pauseLanes` was called although no pause is pending.
     error NoPauseDue();
 
@@ -219,7 +215,7 @@ interface IValidatorRegistry is IAdmission {
     /// becomes a candidate with an open admission proposal. Anyone who owns a core node can call this.
     ///
     /// A genesis operator (one that was listed at deployment) instead becomes a member immediately, if it registers
-    /// before `genesisEndsAt` or while fewer than 4 operators are members or inactive.
+    /// before `genesisEndsAt`.
     /// @dev An account can register only once, and a second attempt reverts with `WrongOperatorStatus`. The details are
     /// validated as in `setSigner` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open` are
     /// passed on.
@@ -246,8 +242,8 @@ interface IValidatorRegistry is IAdmission {
     function revoke() external;
 
     /// @notice Makes the calling operator a member again, whether it was jailed or left voluntarily. It enters the
-    /// active set if there is room, or if its bond is higher than the lowest active bond, whose operator then goes on
-    /// standby. Otherwise, the caller goes on standby. Only an inactive operator can call this.
+    /// active set if there is room, and otherwise goes on standby (see `enterActiveSet`). Only an inactive operator can
+    /// call this.
     /// @dev Reverts with `WrongOperatorStatus` unless the caller is inactive, and with `ReturnTooLate` from 7 days
     /// after `inactiveSince`.
     function unjail() external;
@@ -257,14 +253,6 @@ interface IValidatorRegistry is IAdmission {
     /// @dev Reverts with `WrongOperatorStatus` unless the operator is inactive, and with `CloseTooEarly` before
     /// `closableAt`.
     function close(address operator) external;
-
-    /// @notice Makes a member inactive immediately, for example because its key was stolen. Nothing is slashed, and the
-    /// operator can return with `unjail`. The next signer set waits for a short notice period, so that the operator can
-    /// return first (see `publishableFrom`). Requires the `GUARDIAN` role.
-    /// @dev Reverts with `JailTooEarly` before `jailableFrom`, with `TooFewOperators` if too few members for a signer
-    /// set would remain, with `AnotherOperatorJailed` while the operator that the guardian jailed last is inactive, and
-    /// with `NotAMember` if the operator is not a member.
-    function jail(address operator) external;
 
     /// @notice Jails a member that missed too many signatures, and slashes 0.01% of the COS delegated to it. An
     /// operator that is already inactive is only slashed. Only the `liveness` contract can call this.
@@ -319,9 +307,6 @@ interface IValidatorRegistry is IAdmission {
     /// @notice Returns the contract that tracks validator uptime.
     function liveness() external view returns (address);
 
-    /// @notice Returns the Unix time from which the guardian can call `jail` again, one day after its last use.
-    function jailableFrom() external view returns (uint64);
-
     /// @notice Returns the Unix time from which genesis operators need an admission vote too. This is 7 days after the
     /// first epoch was published, or 0 before that publication.
     function genesisEndsAt() external view returns (uint64);
@@ -350,6 +335,12 @@ interface IValidatorRegistry is IAdmission {
     /// @notice Returns the number of the latest epoch that this registry published, or 0 before the first.
     function latestEpoch() external view returns (uint64);
 
+    /// @notice Returns true if this registry published `epoch` and none of its signers has been slashed, so that each
+    /// of them has collateral to lose for what it signs. Batch certificates and liveness checks require this.
+    /// @dev It returns false for all but the two latest epochs, because the gateway accepts no older ones. It does not
+    /// check whether the epoch has expired.
+    function isAccountable(uint64 epoch) external view returns (bool);
+
     /// @notice Returns an epoch exactly as this registry published it. These values never change, whereas the gateway
     /// shortens the validity of an epoch when it is replaced.
     /// @return validUntil The Unix time of the original expiry, or 0 if this registry did not publish the epoch.
@@ -358,12 +349,9 @@ interface IValidatorRegistry is IAdmission {
 
     /// @notice Returns the Unix time from which `publishEpoch` can be called. The first matching rule applies:
     /// - There is no wait before the first epoch, or if an operator in the latest set was slashed.
-    /// - If the active set or one of its keys changed, or the gateway's current epoch did not come from this registry,
-    ///   the wait after the last publication is twice the gateway's rotation delay.
+    /// - If the active set or one of its keys changed, the wait after the last publication is twice the gateway's
+    ///   rotation delay.
     /// - Otherwise, the wait is `RENEW_AFTER`.
-    ///
-    /// In addition, while an operator that the guardian jailed is inactive, no set can be published until twice the
-    /// gateway's rotation delay, but at most 12 hours, has passed since the jailing.
     function publishableFrom() external view returns (uint256);
 
     /// @notice Returns the Unix time from which an inactive operator can be closed, or 0 if it is not inactive.

@@ -283,13 +283,13 @@ contract Liveness is ILiveness {
         }
     }
 
-    /// @dev Returns the signing keys of the signer set `epoch`. Reverts unless the registry published that epoch and
-    /// the gateway still accepts it.
-    function _setOf(uint64 epoch) private view returns (address[] memory set) {
-        (, set) = REGISTRY.epochRecord(epoch);
-        if (set.length == 0) revert NotAnEpochOfRegistry(epoch);
+    /// @dev Returns the signing keys of the signer set `epoch`. Reverts unless the gateway still accepts that epoch and
+    /// none of its keys is slashed. A slashed quorum could otherwise get the remaining validators jailed at no cost.
+    function _setOf(uint64 epoch) private view returns (address[] memory) {
         uint256 validUntil = GATEWAY.epochValidUntil(epoch);
         if (block.timestamp > validUntil) revert CheckEpochExpired(epoch, block.timestamp, validUntil);
+        if (!REGISTRY.isAccountable(epoch)) revert IValidatorRegistry.EpochNotAccountable(epoch);
+        return GATEWAY.signersOf(epoch);
     }
 
     function _checkSignatures(

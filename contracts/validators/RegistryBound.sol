@@ -12,7 +12,7 @@ abstract contract RegistryBound is IRegistryBound {
     address public registry;
 
     modifier onlyRegistry() {
-        if (msg.sender != registry) revert WrongCaller(msg.sender, registry);
+        _requireRegistry();
         _;
     }
 
@@ -20,5 +20,9 @@ abstract contract RegistryBound is IRegistryBound {
         if (registry != address(0)) revert AlreadySet(registry);
         registry = account;
         emit RegistrySet(account);
+    }
+
+    function _requireRegistry() internal view {
+        if (msg.sender != registry) revert WrongCaller(msg.sender, registry);
     }
 }

@@ -3,12 +3,12 @@ pragma solidity 0.8.30;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
-import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IGateway} from "../crosschain/IGateway.sol";
 import {CompactSignature} from "../crosschain/libraries/CompactSignature.sol";
 import {SignerSet} from "../crosschain/libraries/SignerSet.sol";
 import {Rotation} from "../crosschain/types/QCP.sol";
 import {Admission} from "./Admission.sol";
+import {IAdmission} from "./IAdmission.sol";
 import {ICoreNodes} from "./ICoreNodes.sol";
 import {IDelegation} from "./IDelegation.sol";
 import {
@@ -36,6 +36,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// carries over to a new set only if the previous set had a slash, and is reset when the pause is executed.
     /// - `changed`: True if the active set or one of its keys has changed since the publication.
     /// - `pauseDue`: True if the lanes must be paused and the pause has not been executed.
+    /// - `isPreviousSlashed`: True if a validator of the set before this one has been slashed.
     struct Latest {
         uint64 epoch;
         uint64 publishedAt;
@@ -43,6 +44,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         uint32 recent;
         bool changed;
         bool pauseDue;
+        bool isPreviousSlashed;
     }
 
     /// @notice The maximum size of the active set, which equals the gateway's maximum number of signers.
@@ -56,8 +58,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     uint64 public constant RETURN_SECONDS = VALIDITY_SECONDS;
     /// @notice How long genesis operators can still join without a vote after the first epoch is published, in seconds.
     uint64 public constant GENESIS_SECONDS = 7 days;
-    /// @notice The minimum number of seconds between two calls of `jail` by the guardian.
-    uint64 public constant JAIL_INTERVAL_SECONDS = 1 days;
     /// @notice The share of a validator's delegated COS that is slashed for a proven offence, in basis points.
     uint256 public constant OFFENCE_BPS = 2_000;
     /// @notice The share of a validator's delegated COS that is slashed for missed signatures, in basis points.
@@ -88,8 +88,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     address public liveness;
     /// @inheritdoc IValidatorRegistry
-    uint64 public jailableFrom;
-    /// @inheritdoc IValidatorRegistry
     uint64 public genesisEndsAt;
     Latest private _latest;
     /// @dev The address of a contract whose bytecode holds the signing keys of the active set in ascending order.
@@ -101,8 +99,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @dev The Unix time at which each epoch expires, as originally published, or zero if this registry did not
     /// publish the epoch. The epoch's signers are stored in the gateway.
     mapping(uint64 epoch => uint64) private _validUntil;
-    /// @dev The number of operators that are currently inactive for each reason.
-    mapping(Absence reason => uint256) private _inactiveCount;
 
     /// @notice Deploys the registry with no operators.
     /// @dev Reverts with `NotAContract` if an address has no code, and with `RenewalOutOfRange`,
@@ -178,15 +174,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _requireStatus(msg.sender, OperatorStatus.Inactive);
         uint256 deadline = closableAt(msg.sender);
         if (block.timestamp >= deadline) revert ReturnTooLate(block.timestamp, deadline);
-        // Returning ends the guardian's notice, so a set could be published before a separate call of `enterActiveSet`.
-        if (_activeCount() == MAX_ACTIVE_VALIDATORS) {
-            (address weakest, uint256 lowestBond) = _weakestActive();
-            if (DELEGATION.bondOf(msg.sender) > lowestBond) {
-                ++members;
-                _activate(msg.sender, weakest);
-                return;
-            }
-        }
         _enter(msg.sender);
     }
 
@@ -198,17 +185,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _close(operator);
     }
 
-    /// @inheritdoc IValidatorRegistry
-    function jail(address operator) external restricted {
-        // Check: without these limits, the guardian could jail validators in order to choose the next signer set, or
-        // leave too few members to publish one.
-        if (block.timestamp < jailableFrom) revert JailTooEarly(block.timestamp, jailableFrom);
-        if (members <= MIN_ACTIVE_VALIDATORS) revert TooFewOperators(members, MIN_ACTIVE_VALIDATORS + 1);
-        if (_inactiveCount[Absence.Jailed] != 0) revert AnotherOperatorJailed();
-
-        // Effect
-        jailableFrom = uint64(block.timestamp) + JAIL_INTERVAL_SECONDS;
-        _deactivate(operator, Absence.Jailed);
+    /// @inheritdoc IAdmission
+    function admitByRecovery(address candidate) external restricted {
+        _admit(candidate, recoveryVotesNeeded());
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -232,7 +211,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         }
 
         // Effect
-        _activate(operator, weakest);
+        if (weakest != address(0)) _setStatus(weakest, OperatorStatus.Standby);
+        _setStatus(operator, OperatorStatus.Active);
+        _updateActiveSet(_operators[weakest].signer, _operators[operator].signer);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -244,13 +225,21 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (signers.length < MIN_ACTIVE_VALIDATORS) revert TooFewOperators(signers.length, MIN_ACTIVE_VALIDATORS);
 
         // Effect
-        epoch = GATEWAY.currentEpoch() + 1;
+        Latest memory previous = _latest;
+        epoch = previous.epoch + 1;
         uint64 validUntil = uint64(block.timestamp) + VALIDITY_SECONDS;
         _validUntil[epoch] = validUntil;
-        if (_latest.epoch == 0) genesisEndsAt = uint64(block.timestamp) + GENESIS_SECONDS;
-        // Carry the slash count over, so that publishing a new set after each slash cannot avoid the automatic pause.
-        uint32 recent = _latest.slashed == 0 ? 0 : _latest.recent;
-        _latest = Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue);
+        if (previous.epoch == 0) genesisEndsAt = uint64(block.timestamp) + GENESIS_SECONDS;
+        _latest = Latest({
+            epoch: epoch,
+            publishedAt: uint64(block.timestamp),
+            slashed: 0,
+            // Carry the count over, so that publishing a new set after each slash cannot avoid the automatic pause.
+            recent: previous.slashed == 0 ? 0 : previous.recent,
+            changed: false,
+            pauseDue: previous.pauseDue,
+            isPreviousSlashed: previous.slashed != 0
+        });
         emit EpochPublished(epoch, validUntil, keccak256(abi.encodePacked(signers)));
 
         // Interaction
@@ -277,7 +266,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         NODES.slash(account);
         DELEGATION.slash(account, OFFENCE_BPS);
         DELEGATION.close(account);
-        _pauseIfThirdSlashed(account);
+        _countSlash(account);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -349,6 +338,14 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @inheritdoc IValidatorRegistry
+    function isAccountable(uint64 epoch) external view returns (bool) {
+        Latest memory latest = _latest;
+        if (epoch == 0 || epoch > latest.epoch) return false;
+        if (epoch == latest.epoch) return latest.slashed == 0;
+        return epoch == latest.epoch - 1 && !latest.isPreviousSlashed;
+    }
+
+    /// @inheritdoc IValidatorRegistry
     function activeSigners() public view returns (address[] memory signers) {
         bytes memory set = SignerSet.load(_activeSet);
         signers = new address[](set.count());
@@ -360,10 +357,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     function publishableFrom() public view returns (uint256) {
         Latest memory latest = _latest;
-        uint256 noticeEnd = _jailNoticeEnd();
-        if (latest.epoch == 0 || latest.slashed != 0) return noticeEnd;
-        bool unchanged = !latest.changed && GATEWAY.currentEpoch() == latest.epoch;
-        return Math.max(uint256(latest.publishedAt) + (unchanged ? RENEW_AFTER : MIN_INTERVAL), noticeEnd);
+        if (latest.epoch == 0 || latest.slashed != 0) return 0;
+        return uint256(latest.publishedAt) + (latest.changed ? MIN_INTERVAL : RENEW_AFTER);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -399,20 +394,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return _operators[account].status == OperatorStatus.Candidate;
     }
 
-    function _jailedCount() internal view override returns (uint256) {
-        return _inactiveCount[Absence.Missed] + _inactiveCount[Absence.Jailed];
-    }
-
-    function _revokedCount() internal view override returns (uint256) {
-        return _inactiveCount[Absence.Revoked];
-    }
-
-    /// @dev After the launch, a genesis operator skips the vote only if fewer operators than `MIN_ELECTORATE` remain.
-    /// Operators that can still return are counted, because they could otherwise leave, let it in, and come back.
     function _joinsWithoutVote(address account) internal view override returns (bool) {
-        if (!NODES.isGenesisOperator(account)) return false;
-        if (_latest.epoch == 0 || block.timestamp < genesisEndsAt) return true;
-        return members + _jailedCount() + _revokedCount() < MIN_ELECTORATE;
+        bool isLaunching = _latest.epoch == 0 || block.timestamp < genesisEndsAt;
+        return isLaunching && NODES.isGenesisOperator(account);
     }
 
     function _setSigner(address signer, bytes calldata consent) private {
@@ -439,8 +423,10 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     function _setStatus(address account, OperatorStatus status) private {
         Operator storage operator = _operators[account];
-        if (operator.status == OperatorStatus.Inactive) --_inactiveCount[operator.absence];
-        if (status == OperatorStatus.Inactive) ++_inactiveCount[operator.absence];
+        if (operator.absence == Absence.Missed) {
+            if (operator.status == OperatorStatus.Inactive) --jailed;
+            if (status == OperatorStatus.Inactive) ++jailed;
+        }
         operator.status = status;
         emit StatusSet(account, status, operator.absence);
     }
@@ -478,13 +464,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _latest.changed = true;
     }
 
-    /// @dev Moves `operator` into the active set, and `weakest` to standby unless it is the zero address.
-    function _activate(address operator, address weakest) private {
-        if (weakest != address(0)) _setStatus(weakest, OperatorStatus.Standby);
-        _setStatus(operator, OperatorStatus.Active);
-        _updateActiveSet(_operators[weakest].signer, _operators[operator].signer);
-    }
-
     function _deactivate(address account, Absence absence) private {
         if (!_isMember(account)) revert NotAMember(account);
         _leave(account);
@@ -500,17 +479,19 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         DELEGATION.close(operator);
     }
 
-    /// @dev Counts the slash of `account`, and pauses all of the gateway's lanes if the count reaches a third of the
-    /// size of the latest published signer set. An operator outside that set is not counted, so that slashing it cannot
-    /// pause the lanes again after the `RECOVERY` role has resumed them.
-    function _pauseIfThirdSlashed(address account) private {
-        (bool held, uint256 size) = _inLatest(account);
-        if (!held) return;
+    /// @dev Records the slash of `account` for the two signer sets that the gateway may still accept. It pauses all of
+    /// the gateway's lanes once a third of the latest set is slashed. An operator outside that set does not count toward
+    /// the pause, so that slashing it cannot pause the lanes again after the `RECOVERY` role has resumed them.
+    function _countSlash(address account) private {
+        uint64 epoch = _latest.epoch;
+        if (epoch > 1 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;
+        address[] memory signers = GATEWAY.signersOf(epoch);
+        if (!_hasKeyOf(signers, account)) return;
         ++_latest.slashed;
         uint256 recent = ++_latest.recent;
-        if (3 * recent < size) return;
+        if (3 * recent < signers.length) return;
         _latest.pauseDue = true;
-        emit PauseDue(_latest.epoch, recent, size);
+        emit PauseDue(epoch, recent, signers.length);
         // The slash must succeed even if the pause fails, for example because the caller supplied too little gas. The
         // pause then stays pending, and anyone can execute it with `pauseLanes`.
         try GATEWAY.pauseAll() {
@@ -526,21 +507,12 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         emit PauseDone();
     }
 
-    /// @dev Returns whether the latest published set contains a key of `account`, and the size of that set.
-    function _inLatest(address account) private view returns (bool held, uint256 size) {
-        address[] memory signers = GATEWAY.signersOf(_latest.epoch);
-        size = signers.length;
-        for (uint256 i = 0; i < size && !held; ++i) {
-            held = _keys[signers[i]].operator == account;
+    /// @dev Returns true if one of `signers` is a current or former signing key of `account`.
+    function _hasKeyOf(address[] memory signers, address account) private view returns (bool) {
+        for (uint256 i = 0; i < signers.length; ++i) {
+            if (_keys[signers[i]].operator == account) return true;
         }
-    }
-
-    /// @dev Returns the Unix time until which no set is published so that the operator whom the guardian jailed can
-    /// return first, or 0 if there is no such operator. The notice lasts at most half of the time between two jailings,
-    /// so the guardian cannot use it to make a signer set expire.
-    function _jailNoticeEnd() private view returns (uint256) {
-        if (_inactiveCount[Absence.Jailed] == 0) return 0;
-        return jailableFrom - JAIL_INTERVAL_SECONDS + Math.min(MIN_INTERVAL, JAIL_INTERVAL_SECONDS / 2);
+        return false;
     }
 
     function _activeCount() private view returns (uint256) {

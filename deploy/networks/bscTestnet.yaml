@@ -11,7 +11,7 @@ MULTISIG: ""
 # MULTISIG and SECURITY_COUNCIL must be Safes on this chain with a threshold of at least 2. Set this to true to allow
 # a single key instead, for example on a testnet. BSC's mainnet does not accept it.
 ALLOW_EOA_MULTISIG: false
-# Emergency account. It can pause lanes, jail a validator and retire a game without a delay. It can also cancel the
+# Emergency account. It can pause lanes, stop deposits and retire a game without a delay. It can also cancel the
 # multisig's scheduled calls, except those of the ADMIN role. Required on live networks.
 GUARDIAN: ""
 # Multisig that can cancel any scheduled call, including ADMIN's, and revoke the guardian at once. Its power ends after
@@ -147,6 +147,11 @@ CHALLENGE_DAYS: 7
 # Gas price in wei (at most 1 gwei) that a deposit or forced transaction pays for the gas that its proof may cost.
 # This price applies while the L1 queue is short.
 L1_QUEUE_GAS_PRICE: 100000000
+# Total amount of BNB that can be on layer 2, in whole BNB. The vault rejects deposits above it, and never limits
+# withdrawals. Start low, and raise it later with `npx hardhat layer2:deposit-cap`.
+BNB_DEPOSIT_CAP: 100
+# The same limit for COS, in whole COS.
+COS_DEPOSIT_CAP: 1000000
 # Share of BNB game fees that repays the cost of posting batches, in basis points (at most 2000).
 POSTING_REPAYMENT_BPS: 500
 # Account that receives the posting repayment. Defaults to SEQUENCER, or to MULTISIG if that is empty.

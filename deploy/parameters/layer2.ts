@@ -28,6 +28,10 @@ export interface RollupParameters {
   readonly l1QueueGasPrice: bigint;
   /** The account that can post batches at any time, once it has paid its bond. */
   readonly sequencer: string | undefined;
+  /** The amount of BNB, in wei, above which the vault accepts no further deposits of BNB. */
+  readonly bnbDepositCap: bigint;
+  /** The amount of COS, in wei, above which the vault accepts no further deposits of COS. */
+  readonly cosDepositCap: bigint;
   /** The account that is reimbursed for the cost of posting batches, out of the games' BNB fees. */
   readonly repaid: string;
   /** The share of the games' BNB fees that is reserved for reimbursing posting costs, in basis points. */
@@ -51,14 +55,23 @@ const LIVE_ROLLUP: Values = {
   rates: LIVE_RATES,
   // This is twice BSC's minimum gas price, so anyone who fills the queue pays for the work that this causes others.
   l1QueueGasPrice: 100_000_000n,
+  // The caps start low, and `ROLLUP_ADMIN` raises them as the rollup proves itself. The BNB cap equals the bond.
+  bnbDepositCap: parseEther("100"),
+  cosDepositCap: parseEther("1000000"),
   repaymentBps: 500n,
 };
 
 /**
- * The values for a local network. They are the same as on a live network, except for a one-minute challenge period and
- * the default batch rates.
+ * The values for a local network. They are the same as on a live network, except for a one-minute challenge period, the
+ * default batch rates, and deposit caps that leave room for any experiment.
  */
-const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE, rates: WORK_RATES };
+const LOCAL_ROLLUP: Values = {
+  ...LIVE_ROLLUP,
+  challengeSeconds: MINUTE,
+  rates: WORK_RATES,
+  bnbDepositCap: parseEther("1000000"),
+  cosDepositCap: parseEther("1000000000"),
+};
 
 /**
  * Sanity limits for the bond and the challenge period. A larger value is probably a typo, or was entered in wei or
@@ -81,6 +94,8 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
     openSeconds: LIVE_ROLLUP.openSeconds,
     rates: LIVE_ROLLUP.rates,
     l1QueueGasPrice: read.integer("L1_QUEUE_GAS_PRICE", LIVE_ROLLUP.l1QueueGasPrice),
+    bnbDepositCap: read.integer("BNB_DEPOSIT_CAP", LIVE_ROLLUP.bnbDepositCap / parseEther("1")) * parseEther("1"),
+    cosDepositCap: read.integer("COS_DEPOSIT_CAP", LIVE_ROLLUP.cosDepositCap / parseEther("1")) * parseEther("1"),
     sequencer,
     repaid: readAccount(read, "POSTING_RECEIVER", sequencer ?? multisig),
     repaymentBps: read.integer("POSTING_REPAYMENT_BPS", LIVE_ROLLUP.repaymentBps),

@@ -59,13 +59,13 @@ const CORE_ROLES: readonly RoleDefinition[] = [
     id: ADMIN_ROLE,
     name: "ADMIN",
     purpose:
-      "manages roles, their members and their delays, appoints the security council, and links the contracts once",
+      "manages roles and their delays, appoints the security council, admits validators in a recovery, and links the contracts once",
     functions: {
       Rollup: ["setVault"],
       Gateway: ["setRegistry"],
       NodeStaking: ["setRegistry"],
       Delegation: ["setRegistry", "setLiveness"],
-      ValidatorRegistry: ["setSlashers", "setLiveness"],
+      ValidatorRegistry: ["setSlashers", "setLiveness", "admitByRecovery"],
     },
     members: [{ member: "multisig", delay: "admin" }],
   },
@@ -80,8 +80,8 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: GUARDIAN_ROLE,
     name: "GUARDIAN",
-    purpose: "pauses a lane, jails a validator or retires a game without a delay, and cancels scheduled calls",
-    functions: { Gateway: ["pauseLane"], ValidatorRegistry: ["jail"], GameRegistry: ["retireUnsafe"] },
+    purpose: "pauses a lane, stops deposits or retires a game without a delay, and cancels scheduled calls",
+    functions: { Gateway: ["pauseLane"], RollupVault: ["stopDeposits"], GameRegistry: ["retireUnsafe"] },
     members: [{ member: "guardian", delay: "none" }],
   },
   {
@@ -110,9 +110,10 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: 5n,
     name: "RECOVERY",
-    purpose: "resumes paused lanes, restores or invalidates epochs, reinstates games and replaces a revoked guardian",
+    purpose: "resumes lanes and deposits, restores or invalidates epochs, reinstates games and replaces a revoked guardian",
     functions: {
       Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"],
+      RollupVault: ["resumeDeposits"],
       GameRegistry: ["reinstate"],
       AccessManager: ["replaceGuardian"],
     },
@@ -165,10 +166,10 @@ const CORE_ROLES: readonly RoleDefinition[] = [
     id: 12n,
     name: "ROLLUP_ADMIN",
     purpose:
-      "admits sequencers, sets and collects L1 queue fees, lists assets, caps posting repayments and halts moves",
+      "admits sequencers, sets and collects L1 queue fees, lists assets, caps deposits and posting repayments, and halts moves",
     functions: {
       Rollup: ["setSequencer", "setL1QueueGasPrice", "withdrawL1QueueFees", "setMovesHalt"],
-      RollupVault: ["listAsset", "setPostingRepayment"],
+      RollupVault: ["listAsset", "setDepositCap", "setPostingRepayment"],
     },
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,

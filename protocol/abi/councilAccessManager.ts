@@ -15,6 +15,7 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "error AccessManagerUnauthorizedCall(address caller, address target, bytes4 selector)",
   "error AccessManagerUnauthorizedCancel(address msgsender, address caller, address target, bytes4 selector)",
   "error AccessManagerUnauthorizedConsume(address target)",
+  "error AccountSuspended(address account, uint48 until)",
   "error AddressEmptyCode(address target)",
   "error FailedCall()",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
@@ -34,6 +35,7 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "event RoleGuardianChanged(uint64 indexed roleId, uint64 indexed guardian)",
   "event RoleLabel(uint64 indexed roleId, string label)",
   "event RoleRevoked(uint64 indexed roleId, address indexed account)",
+  "event SuspensionSet(address indexed account, uint48 until)",
   "event TargetAdminDelayUpdated(address indexed target, uint32 delay, uint48 since)",
   "event TargetClosed(address indexed target, bool closed)",
   "event TargetFunctionRoleUpdated(address indexed target, bytes4 selector, uint64 indexed roleId)",
@@ -43,6 +45,7 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "function MAX_SCHEDULED_BYTES() view returns (uint256)",
   "function PAUSER_ROLE() view returns (uint64)",
   "function PUBLIC_ROLE() view returns (uint64)",
+  "function SUSPENSION_SECONDS() view returns (uint48)",
   "function appointCouncil(address account)",
   "function canCall(address caller, address target, bytes4 selector) view returns (bool immediate, uint32 delay)",
   "function cancel(address caller, address target, bytes data) returns (uint32)",
@@ -67,6 +70,7 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "function isGuardianVacant() view returns (bool)",
   "function isTargetClosed(address target) view returns (bool)",
   "function labelRole(uint64 roleId, string label)",
+  "function liftSuspension(address account)",
   "function minSetback() view returns (uint32)",
   "function multicall(bytes[] data) returns (bytes[] results)",
   "function renounceRole(uint64 roleId, address callerConfirmation)",
@@ -80,6 +84,8 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "function setTargetAdminDelay(address target, uint32 newDelay)",
   "function setTargetClosed(address target, bool closed)",
   "function setTargetFunctionRole(address target, bytes4[] selectors, uint64 roleId)",
+  "function suspend(address account)",
+  "function suspendedUntil(address account) view returns (uint48)",
   "function updateAuthority(address target, address newAuthority)",
 ]);
 
@@ -91,6 +97,7 @@ export interface CouncilAccessManagerAbi {
     MAX_SCHEDULED_BYTES: { args: readonly []; outputs: readonly [Integer] };
     PAUSER_ROLE: { args: readonly []; outputs: readonly [Integer] };
     PUBLIC_ROLE: { args: readonly []; outputs: readonly [Integer] };
+    SUSPENSION_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     appointCouncil: { args: readonly [account: string]; outputs: readonly [] };
     canCall: { args: readonly [caller: string, target: string, selector: Bytes]; outputs: readonly [immediate: boolean, delay: Integer]; named: { immediate: boolean; delay: Integer } };
     cancel: { args: readonly [caller: string, target: string, data: Bytes]; outputs: readonly [Integer] };
@@ -115,6 +122,7 @@ export interface CouncilAccessManagerAbi {
     isGuardianVacant: { args: readonly []; outputs: readonly [boolean] };
     isTargetClosed: { args: readonly [target: string]; outputs: readonly [boolean] };
     labelRole: { args: readonly [roleId: Integer, label: string]; outputs: readonly [] };
+    liftSuspension: { args: readonly [account: string]; outputs: readonly [] };
     minSetback: { args: readonly []; outputs: readonly [Integer] };
     multicall: { args: readonly [data: readonly Bytes[]]; outputs: readonly [results: readonly Bytes[]] };
     renounceRole: { args: readonly [roleId: Integer, callerConfirmation: string]; outputs: readonly [] };
@@ -128,6 +136,8 @@ export interface CouncilAccessManagerAbi {
     setTargetAdminDelay: { args: readonly [target: string, newDelay: Integer]; outputs: readonly [] };
     setTargetClosed: { args: readonly [target: string, closed: boolean]; outputs: readonly [] };
     setTargetFunctionRole: { args: readonly [target: string, selectors: readonly Bytes[], roleId: Integer]; outputs: readonly [] };
+    suspend: { args: readonly [account: string]; outputs: readonly [] };
+    suspendedUntil: { args: readonly [account: string]; outputs: readonly [Integer] };
     updateAuthority: { args: readonly [target: string, newAuthority: string]; outputs: readonly [] };
   };
   events: {
@@ -142,6 +152,7 @@ export interface CouncilAccessManagerAbi {
     RoleGuardianChanged: { roleId: Integer; guardian: Integer };
     RoleLabel: { roleId: Integer; label: string };
     RoleRevoked: { roleId: Integer; account: string };
+    SuspensionSet: { account: string; until: Integer };
     TargetAdminDelayUpdated: { target: string; delay: Integer; since: Integer };
     TargetClosed: { target: string; closed: boolean };
     TargetFunctionRoleUpdated: { target: string; selector: Bytes; roleId: Integer };
@@ -159,6 +170,7 @@ export interface CouncilAccessManagerAbi {
     AccessManagerUnauthorizedCall: readonly [caller: string, target: string, selector: Bytes];
     AccessManagerUnauthorizedCancel: readonly [msgsender: string, caller: string, target: string, selector: Bytes];
     AccessManagerUnauthorizedConsume: readonly [target: string];
+    AccountSuspended: readonly [account: string, until: Integer];
     AddressEmptyCode: readonly [target: string];
     FailedCall: readonly [];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];

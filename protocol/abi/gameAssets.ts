@@ -22,6 +22,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "error ERC1155InvalidSender(address sender)",
   "error ERC1155MissingApprovalForAll(address operator, address owner)",
   "error FailedCall()",
+  "error GameIsRetired(uint256 gameId)",
   "error InvalidAccountNonce(address account, uint256 currentNonce)",
   "error InvalidShortString()",
   "error ItemCapExceeded(uint256 itemId, uint256 amount, uint256 left)",
@@ -186,6 +187,7 @@ export interface GameAssetsAbi {
     ERC1155InvalidSender: readonly [sender: string];
     ERC1155MissingApprovalForAll: readonly [operator: string, owner: string];
     FailedCall: readonly [];
+    GameIsRetired: readonly [gameId: Integer];
     InvalidAccountNonce: readonly [account: string, currentNonce: Integer];
     InvalidShortString: readonly [];
     ItemCapExceeded: readonly [itemId: Integer, amount: Integer, left: Integer];

@@ -14,7 +14,6 @@ export const GAME_QUESTS = new ContractAbi<GameQuestsAbi>([
   "error QuestExhausted(uint256 questId)",
   "error QuestNotFulfilled(uint256 played, uint256 won)",
   "error QuestTooLong(uint256 sessions, uint256 max)",
-  "error RewardGameMismatch(uint256 item, uint256 gameId)",
   "error SessionNotCounted(uint256 sessionId, address account)",
   "error SessionsNotAscending(uint256 sessionId, uint256 previous)",
   "error SiblingsLeft(uint256 given, uint256 used)",
@@ -78,7 +77,6 @@ export interface GameQuestsAbi {
     QuestExhausted: readonly [questId: Integer];
     QuestNotFulfilled: readonly [played: Integer, won: Integer];
     QuestTooLong: readonly [sessions: Integer, max: Integer];
-    RewardGameMismatch: readonly [item: Integer, gameId: Integer];
     SessionNotCounted: readonly [sessionId: Integer, account: string];
     SessionsNotAscending: readonly [sessionId: Integer, previous: Integer];
     SiblingsLeft: readonly [given: Integer, used: Integer];

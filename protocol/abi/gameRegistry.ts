@@ -25,7 +25,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "event DeveloperChanged(uint256 indexed gameId, address indexed developer)",
   "event DeveloperOffered(uint256 indexed gameId, address indexed developer)",
   "event GameRegistered(uint256 indexed gameId, address indexed developer, address indexed rules, uint16 rakeBps, uint32 callGas)",
-  "event GameReinstated(uint256 indexed gameId)",
+  "event GameReinstated(uint256 indexed gameId, bool retired)",
   "event GameRetired(uint256 indexed gameId, address by)",
   "event MetadataSet(uint256 indexed gameId, string uri)",
   "event OperatorSet(uint256 indexed gameId, address indexed developer, address indexed operator, bool admitted)",
@@ -39,7 +39,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "function gameOf(uint256 gameId) view returns ((address rules, uint16 rakeBps, uint32 callGas, bool retired, address developer, uint16 developerBps, uint16 stakersBps, uint16 treasuryBps))",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isDeveloperOrOperator(uint256 gameId, address account) view returns (bool)",
-  "function isReinstatable(uint256 gameId) view returns (bool)",
+  "function isRetiredByGuardian(uint256 gameId) view returns (bool)",
   "function metadataOf(uint256 gameId) view returns (string)",
   "function offerDeveloper(uint256 gameId, address developer)",
   "function offeredDeveloper(uint256 gameId) view returns (address)",
@@ -66,7 +66,7 @@ export interface GameRegistryAbi {
     gameOf: { args: readonly [gameId: Integer]; outputs: readonly [{ rules: string; rakeBps: Integer; callGas: Integer; retired: boolean; developer: string; developerBps: Integer; stakersBps: Integer; treasuryBps: Integer }] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     isDeveloperOrOperator: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
-    isReinstatable: { args: readonly [gameId: Integer]; outputs: readonly [boolean] };
+    isRetiredByGuardian: { args: readonly [gameId: Integer]; outputs: readonly [boolean] };
     metadataOf: { args: readonly [gameId: Integer]; outputs: readonly [string] };
     offerDeveloper: { args: readonly [gameId: Integer, developer: string]; outputs: readonly [] };
     offeredDeveloper: { args: readonly [gameId: Integer]; outputs: readonly [string] };
@@ -86,7 +86,7 @@ export interface GameRegistryAbi {
     DeveloperChanged: { gameId: Integer; developer: string };
     DeveloperOffered: { gameId: Integer; developer: string };
     GameRegistered: { gameId: Integer; developer: string; rules: string; rakeBps: Integer; callGas: Integer };
-    GameReinstated: { gameId: Integer };
+    GameReinstated: { gameId: Integer; retired: boolean };
     GameRetired: { gameId: Integer; by: string };
     MetadataSet: { gameId: Integer; uri: string };
     OperatorSet: { gameId: Integer; developer: string; operator: string; admitted: boolean };

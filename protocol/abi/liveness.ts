@@ -6,11 +6,11 @@ export const LIVENESS = new ContractAbi<LivenessAbi>([
   "error CheckEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil)",
   "error CheckExists(uint256 slot)",
   "error CheckNotFound(uint256 slot)",
+  "error EpochNotAccountable(uint64 epoch)",
   "error GraceTooLong(uint256 grace, uint256 max)",
   "error InvalidSlots(uint256 slots, uint256 period)",
   "error NoQuorum(uint256 signatures, uint256 setSize)",
   "error NotAContract(address account)",
-  "error NotAnEpochOfRegistry(uint64 epoch)",
   "error NotSignedByMember(uint256 index, address recovered, address member)",
   "error PeriodAlreadyClosed(uint256 period, uint256 next)",
   "error PeriodStillOpen(uint256 period, uint256 timestamp, uint256 closableAt)",
@@ -83,11 +83,11 @@ export interface LivenessAbi {
     CheckEpochExpired: readonly [epoch: Integer, timestamp: Integer, validUntil: Integer];
     CheckExists: readonly [slot: Integer];
     CheckNotFound: readonly [slot: Integer];
+    EpochNotAccountable: readonly [epoch: Integer];
     GraceTooLong: readonly [grace: Integer, max: Integer];
     InvalidSlots: readonly [slots: Integer, period: Integer];
     NoQuorum: readonly [signatures: Integer, setSize: Integer];
     NotAContract: readonly [account: string];
-    NotAnEpochOfRegistry: readonly [epoch: Integer];
     NotSignedByMember: readonly [index: Integer, recovered: string, member: string];
     PeriodAlreadyClosed: readonly [period: Integer, next: Integer];
     PeriodStillOpen: readonly [period: Integer, timestamp: Integer, closableAt: Integer];

@@ -16,6 +16,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil)",
   "error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom)",
   "error CounterFalls(uint256 claimed, uint256 min)",
+  "error EpochNotAccountable(uint64 epoch)",
   "error FailedCall()",
   "error ForcedTransactionTooLong(uint256 length, uint256 max)",
   "error FreezeTooEarly(uint256 at)",
@@ -235,6 +236,7 @@ export interface RollupAbi {
     CertificateFromOldEpoch: readonly [epoch: Integer, validUntil: Integer];
     CommitmentTooYoung: readonly [commitment: Bytes, provableFrom: Integer];
     CounterFalls: readonly [claimed: Integer, min: Integer];
+    EpochNotAccountable: readonly [epoch: Integer];
     FailedCall: readonly [];
     ForcedTransactionTooLong: readonly [length: Integer, max: Integer];
     FreezeTooEarly: readonly [at: Integer];

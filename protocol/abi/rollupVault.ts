@@ -2,14 +2,16 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
-  "constructor(address authority, (address rollup, address assets, address revenue, address marketplace, address cos, address repaid, uint16 repaymentBps) params)",
+  "constructor(address authority, (address rollup, address assets, address revenue, address marketplace, address cos, uint128 bnbCap, uint128 cosCap, address repaid, uint16 repaymentBps) params)",
   "error AccessManagedInvalidAuthority(address authority)",
   "error AccessManagedRequiredDelay(address caller, uint32 delay)",
   "error AccessManagedUnauthorized(address caller)",
   "error AssetListedAlready(address token, uint32 asset)",
   "error AssetNotListed(uint32 asset)",
+  "error DepositCapExceeded(uint32 asset, uint256 total, uint256 cap)",
   "error DepositToNobody()",
   "error DepositTooLarge(uint256 total, uint256 max)",
+  "error DepositsAreStopped()",
   "error ExitPaid(bytes32 exitHash)",
   "error FailedCall()",
   "error FillDeadlinePassed(uint256 deadline)",
@@ -47,7 +49,9 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event AllowanceDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount)",
   "event AssetListed(uint32 indexed asset, address indexed token)",
   "event AuthorityUpdated(address authority)",
+  "event DepositCapSet(uint32 indexed asset, uint128 cap)",
   "event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount)",
+  "event DepositsStoppedSet(bool stopped)",
   "event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount)",
   "event ExitFilled(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
   "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved)",
@@ -70,6 +74,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function MAX_REPAYMENT_BPS() view returns (uint256)",
   "function REVENUE() view returns (address)",
   "function ROLLUP() view returns (address)",
+  "function areDepositsStopped() view returns (bool)",
   "function assetCount() view returns (uint32)",
   "function authority() view returns (address)",
   "function claimExit((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) exit)",
@@ -77,6 +82,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function closeGame(uint256 gameId, uint32 game) payable returns (uint64 entry)",
   "function deposit(uint32 asset, uint128 amount, address to, uint32 balance) payable returns (uint64 entry)",
   "function depositAllowance(uint256 id, uint64 amount, address to, uint32 account) payable returns (uint64 entry)",
+  "function depositCapOf(uint32 asset) view returns (uint128)",
   "function depositItems(uint256 id, uint64 amount, address to, uint32 account) payable returns (uint64 entry)",
   "function escape((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) leaf, (uint32 index, bytes leaf, bytes32[] siblings) account)",
   "function escapeSession((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) session, (uint32 index, bytes leaf, bytes32[] siblings) game, (uint32 index, bytes leaf, bytes32[] siblings)[] balances, (uint32 index, bytes leaf, bytes32[] siblings)[] accounts)",
@@ -88,7 +94,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isListed(uint256 id, uint32 asset) view returns (bool)",
   "function isRefunded(uint64 entry) view returns (bool)",
-  "function listAsset(address token) returns (uint32 asset)",
+  "function listAsset(address token, uint128 cap) returns (uint32 asset)",
   "function listGame(uint256 gameId, uint32 asset) payable returns (uint64 entry)",
   "function listItem(uint256 id, uint32 asset, uint32 market) payable returns (uint64 entry)",
   "function onERC1155BatchReceived(address operator, address, uint256[], uint256[], bytes) pure returns (bytes4)",
@@ -100,8 +106,11 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function postingRepayment() view returns (address receiver, uint16 shareBps, uint128 reserve, uint128 repaid)",
   "function refund(uint64 number, bytes entry)",
   "function reopenGame(uint256 gameId, uint32 game) payable returns (uint64 entry)",
+  "function resumeDeposits()",
   "function setAuthority(address newAuthority)",
+  "function setDepositCap(uint32 asset, uint128 cap)",
   "function setPostingRepayment(address receiver, uint16 shareBps)",
+  "function stopDeposits()",
   "function supportsInterface(bytes4 interfaceId) pure returns (bool)",
   "function tokenOf(uint32 asset) view returns (address)",
   "function withdraw(address token, address to) returns (uint256 amount)",
@@ -115,6 +124,7 @@ export interface RollupVaultAbi {
     MAX_REPAYMENT_BPS: { args: readonly []; outputs: readonly [Integer] };
     REVENUE: { args: readonly []; outputs: readonly [string] };
     ROLLUP: { args: readonly []; outputs: readonly [string] };
+    areDepositsStopped: { args: readonly []; outputs: readonly [boolean] };
     assetCount: { args: readonly []; outputs: readonly [Integer] };
     authority: { args: readonly []; outputs: readonly [string] };
     claimExit: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, exit: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }]; outputs: readonly [] };
@@ -122,6 +132,7 @@ export interface RollupVaultAbi {
     closeGame: { args: readonly [gameId: Integer, game: Integer]; outputs: readonly [entry: Integer] };
     deposit: { args: readonly [asset: Integer, amount: Integer, to: string, balance: Integer]; outputs: readonly [entry: Integer] };
     depositAllowance: { args: readonly [id: Integer, amount: Integer, to: string, account: Integer]; outputs: readonly [entry: Integer] };
+    depositCapOf: { args: readonly [asset: Integer]; outputs: readonly [Integer] };
     depositItems: { args: readonly [id: Integer, amount: Integer, to: string, account: Integer]; outputs: readonly [entry: Integer] };
     escape: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, leaf: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, account: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }]; outputs: readonly [] };
     escapeSession: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, session: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, game: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, balances: readonly { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }[], accounts: readonly { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }[]]; outputs: readonly [] };
@@ -133,7 +144,7 @@ export interface RollupVaultAbi {
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     isListed: { args: readonly [id: Integer, asset: Integer]; outputs: readonly [boolean] };
     isRefunded: { args: readonly [entry: Integer]; outputs: readonly [boolean] };
-    listAsset: { args: readonly [token: string]; outputs: readonly [asset: Integer] };
+    listAsset: { args: readonly [token: string, cap: Integer]; outputs: readonly [asset: Integer] };
     listGame: { args: readonly [gameId: Integer, asset: Integer]; outputs: readonly [entry: Integer] };
     listItem: { args: readonly [id: Integer, asset: Integer, market: Integer]; outputs: readonly [entry: Integer] };
     onERC1155BatchReceived: { args: readonly [operator: string, string, readonly Integer[], readonly Integer[], Bytes]; outputs: readonly [Bytes] };
@@ -145,8 +156,11 @@ export interface RollupVaultAbi {
     postingRepayment: { args: readonly []; outputs: readonly [receiver: string, shareBps: Integer, reserve: Integer, repaid: Integer]; named: { receiver: string; shareBps: Integer; reserve: Integer; repaid: Integer } };
     refund: { args: readonly [number: Integer, entry: Bytes]; outputs: readonly [] };
     reopenGame: { args: readonly [gameId: Integer, game: Integer]; outputs: readonly [entry: Integer] };
+    resumeDeposits: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
+    setDepositCap: { args: readonly [asset: Integer, cap: Integer]; outputs: readonly [] };
     setPostingRepayment: { args: readonly [receiver: string, shareBps: Integer]; outputs: readonly [] };
+    stopDeposits: { args: readonly []; outputs: readonly [] };
     supportsInterface: { args: readonly [interfaceId: Bytes]; outputs: readonly [boolean] };
     tokenOf: { args: readonly [asset: Integer]; outputs: readonly [string] };
     withdraw: { args: readonly [token: string, to: string]; outputs: readonly [amount: Integer] };
@@ -156,7 +170,9 @@ export interface RollupVaultAbi {
     AllowanceDeposited: { entry: Integer; from: string; to: string; id: Integer; amount: Integer };
     AssetListed: { asset: Integer; token: string };
     AuthorityUpdated: { authority: string };
+    DepositCapSet: { asset: Integer; cap: Integer };
     Deposited: { entry: Integer; from: string; to: string; asset: Integer; amount: Integer };
+    DepositsStoppedSet: { stopped: boolean };
     ExitClaimed: { leaf: Integer; owner: string; asset: Integer; amount: Integer };
     ExitFilled: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
     FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; reserved: Integer };
@@ -181,8 +197,10 @@ export interface RollupVaultAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     AssetListedAlready: readonly [token: string, asset: Integer];
     AssetNotListed: readonly [asset: Integer];
+    DepositCapExceeded: readonly [asset: Integer, total: Integer, cap: Integer];
     DepositToNobody: readonly [];
     DepositTooLarge: readonly [total: Integer, max: Integer];
+    DepositsAreStopped: readonly [];
     ExitPaid: readonly [exitHash: Bytes];
     FailedCall: readonly [];
     FillDeadlinePassed: readonly [deadline: Integer];

@@ -8,11 +8,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error AccessManagedUnauthorized(address caller)",
   "error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max)",
   "error AlreadySet(address account)",
-  "error AnotherOperatorJailed()",
   "error CloseTooEarly(uint256 timestamp, uint256 earliest)",
+  "error EpochNotAccountable(uint64 epoch)",
   "error FailedDeployment()",
   "error InvalidShortString()",
-  "error JailTooEarly(uint256 timestamp, uint256 earliest)",
   "error NoPauseDue()",
   "error NotACandidate(address account)",
   "error NotAContract(address account)",
@@ -55,7 +54,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function DELEGATION() view returns (address)",
   "function GATEWAY() view returns (address)",
   "function GENESIS_SECONDS() view returns (uint64)",
-  "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
   "function MAX_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
   "function MIN_ACTIVE_VALIDATORS() view returns (uint256)",
@@ -71,6 +69,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function activeOperators() view returns (address[] active)",
   "function activeSigners() view returns (address[] signers)",
   "function admit(address candidate)",
+  "function admitByRecovery(address candidate)",
   "function authority() view returns (address)",
   "function certificateSlashing() view returns (address)",
   "function closableAt(address operator) view returns (uint256)",
@@ -80,10 +79,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function enterActiveSet(address operator)",
   "function epochRecord(uint64 epoch) view returns (uint64 validUntil, address[] signers)",
   "function genesisEndsAt() view returns (uint64)",
+  "function isAccountable(uint64 epoch) view returns (bool)",
   "function isConsumingScheduledOp() view returns (bytes4)",
-  "function jail(address operator)",
   "function jailMissing(address operator)",
-  "function jailableFrom() view returns (uint64)",
+  "function jailed() view returns (uint256)",
   "function keyOf(address signer) view returns ((address operator, uint64 since))",
   "function latestEpoch() view returns (uint64)",
   "function liveness() view returns (address)",
@@ -98,6 +97,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function propose()",
   "function publishEpoch() returns (uint64 epoch)",
   "function publishableFrom() view returns (uint256)",
+  "function recoveryVotesNeeded() view returns (uint256)",
   "function register((uint256 position, address signer, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
   "function revoke()",
   "function setAuthority(address newAuthority)",
@@ -119,7 +119,6 @@ export interface ValidatorRegistryAbi {
     DELEGATION: { args: readonly []; outputs: readonly [string] };
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     GENESIS_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
     MIN_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
@@ -135,6 +134,7 @@ export interface ValidatorRegistryAbi {
     activeOperators: { args: readonly []; outputs: readonly [active: readonly string[]] };
     activeSigners: { args: readonly []; outputs: readonly [signers: readonly string[]] };
     admit: { args: readonly [candidate: string]; outputs: readonly [] };
+    admitByRecovery: { args: readonly [candidate: string]; outputs: readonly [] };
     authority: { args: readonly []; outputs: readonly [string] };
     certificateSlashing: { args: readonly []; outputs: readonly [string] };
     closableAt: { args: readonly [operator: string]; outputs: readonly [Integer] };
@@ -144,10 +144,10 @@ export interface ValidatorRegistryAbi {
     enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     epochRecord: { args: readonly [epoch: Integer]; outputs: readonly [validUntil: Integer, signers: readonly string[]]; named: { validUntil: Integer; signers: readonly string[] } };
     genesisEndsAt: { args: readonly []; outputs: readonly [Integer] };
+    isAccountable: { args: readonly [epoch: Integer]; outputs: readonly [boolean] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
-    jail: { args: readonly [operator: string]; outputs: readonly [] };
     jailMissing: { args: readonly [operator: string]; outputs: readonly [] };
-    jailableFrom: { args: readonly []; outputs: readonly [Integer] };
+    jailed: { args: readonly []; outputs: readonly [Integer] };
     keyOf: { args: readonly [signer: string]; outputs: readonly [{ operator: string; since: Integer }] };
     latestEpoch: { args: readonly []; outputs: readonly [Integer] };
     liveness: { args: readonly []; outputs: readonly [string] };
@@ -162,6 +162,7 @@ export interface ValidatorRegistryAbi {
     propose: { args: readonly []; outputs: readonly [] };
     publishEpoch: { args: readonly []; outputs: readonly [epoch: Integer] };
     publishableFrom: { args: readonly []; outputs: readonly [Integer] };
+    recoveryVotesNeeded: { args: readonly []; outputs: readonly [Integer] };
     register: { args: readonly [registration: { position: Integer; signer: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
     revoke: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
@@ -199,11 +200,10 @@ export interface ValidatorRegistryAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     AdmissionShareOutOfRange: readonly [bps: Integer, min: Integer, max: Integer];
     AlreadySet: readonly [account: string];
-    AnotherOperatorJailed: readonly [];
     CloseTooEarly: readonly [timestamp: Integer, earliest: Integer];
+    EpochNotAccountable: readonly [epoch: Integer];
     FailedDeployment: readonly [];
     InvalidShortString: readonly [];
-    JailTooEarly: readonly [timestamp: Integer, earliest: Integer];
     NoPauseDue: readonly [];
     NotACandidate: readonly [account: string];
     NotAContract: readonly [account: string];

@@ -21,8 +21,8 @@ struct GovernorRules {
 
 /// @title Governor for staked and delegated COS
 /// @notice The functions that `StakeGovernor` adds to OpenZeppelin's `IGovernor`. A proposal passes if it reaches the
-/// quorum and has more votes for it than against it. Members of the GUARDIAN role can cancel any proposal until it is
-/// executed.
+/// quorum and has more votes for it than against it. Members of the GUARDIAN role and the security council can cancel
+/// any proposal until it is executed.
 ///
 /// Each account votes once, with its voting power at the proposal's snapshot. Voting power has two sources. The first
 /// is COS staked in `COSStaking` by stakers who chose the account as their voting delegate. The second applies only to

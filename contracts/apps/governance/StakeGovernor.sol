@@ -8,6 +8,7 @@ import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {ICouncilAccessManager} from "../../access/ICouncilAccessManager.sol";
 import {VestingFactory} from "../../token/VestingFactory.sol";
 import {IDelegation} from "../../validators/IDelegation.sol";
 import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
@@ -327,8 +328,10 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     }
 
     function _validateCancel(uint256 proposalId, address caller) internal view override returns (bool) {
-        (bool isGuardian, ) = accessManager().hasRole(GUARDIAN_ROLE, caller);
+        IAccessManager manager = accessManager();
+        (bool isGuardian, ) = manager.hasRole(GUARDIAN_ROLE, caller);
         if (isGuardian || super._validateCancel(proposalId, caller)) return true;
+        if (ICouncilAccessManager(address(manager)).isActiveCouncil(caller)) return true;
         return _isLive(proposalId) && getVotes(proposalProposer(proposalId), clock() - 1) < THRESHOLD;
     }
 

@@ -78,9 +78,8 @@ library InvalidStatement {
             revert ISlashing.StatementIsValid(header.resAcc);
     }
 
-    /// @notice Reverts unless the rotation is invalid. If the registry published the epoch, the rotation is invalid if
-    /// its signers or expiry differ. Otherwise it is invalid if it targets this chain's own gateway, or if its signers
-    /// differ from those that this gateway stores for the epoch.
+    /// @notice Reverts unless the rotation is invalid, which means that the registry did not publish its epoch, or
+    /// published it with other signers or another expiry.
     function requireInvalidRotation(
         IGateway gateway,
         IValidatorRegistry registry,
@@ -90,12 +89,7 @@ library InvalidStatement {
         bool home = target.chainId == block.chainid && target.gateway == address(gateway);
         if (!home) _lane(gateway, target);
         (uint64 validUntil, address[] memory signers) = registry.epochRecord(rotation.epoch);
-        if (validUntil == 0) {
-            if (home) return;
-            // The `RECOVERY` role may have installed this epoch, so a rotation that matches the gateway's signers is
-            // valid.
-            (validUntil, signers) = (rotation.validUntil, gateway.signersOf(rotation.epoch));
-        }
+        if (validUntil == 0) return;
         bytes32 content = QCPHash.structHash(rotation);
         if (content == QCPHash.structHash(Rotation(rotation.epoch, validUntil, signers))) {
             revert ISlashing.StatementIsValid(content);

@@ -40,6 +40,8 @@ export const SILVER_ASSET = 2;
 export const GAME = 1n;
 export const REPAYMENT_BPS = 500n;
 const MARKET_FEE_BPS = 250n;
+/** The highest deposit cap, which the fixtures give to every asset. */
+export const MAX_CAP = 2n ** 128n - 1n;
 export const REPAID = "0x5000000000000000000000000000000000000005";
 
 export interface VaultFixture extends RollupFixture {
@@ -78,13 +80,13 @@ export async function deployVault(): Promise<VaultFixture> {
   let bank: RollupVault | undefined;
   const accounts = await ethers.getSigners();
   const fixture = await deployRollupFrom(accounts, PARAMS, async (rollup) => {
-    const start = { rollup, assets, revenue, marketplace, cos: gold, repaid: REPAID, repaymentBps: REPAYMENT_BPS };
+    const start = { rollup, assets, revenue, marketplace, cos: gold, bnbCap: MAX_CAP, cosCap: MAX_CAP, repaid: REPAID, repaymentBps: REPAYMENT_BPS };
     bank = await deploy<RollupVault>("RollupVault", [await manager.getAddress(), start]);
     return bank;
   });
   if (bank === undefined) throw new Error("no vault was deployed");
   await manager.grantRole(GAME_CREDITOR_ROLE, bank, 0);
-  await bank.listAsset(silver);
+  await bank.listAsset(silver, MAX_CAP);
   const payer = accounts[5]!;
   const ids: bigint[] = [];
   for (const change of [{}, { unique: true }, { bound: true }]) {
@@ -261,7 +263,7 @@ export async function listQSC(bank: RollupVault) {
   const of = await actors();
   const gateway = await ethers.deployContract("GatewayMock", [HOME], of.admin);
   const qsc = await ethers.deployContract("QSC", [paramsOf(of), gateway], of.admin);
-  await bank.listAsset(qsc);
+  await bank.listAsset(qsc, MAX_CAP);
   await qsc.connect(of.alice).approve(bank, ethers.MaxUint256);
   return { ...of, qsc };
 }
