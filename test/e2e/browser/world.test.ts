@@ -99,9 +99,12 @@ describe("The world", () => {
     await button(bob, "Wear Top hat").waitFor();
     await picture(bob, "world-menu");
     await Promise.all([
-      ada.waitForResponse(
-        async (response) => response.url().includes("/wearables/") && /ipfs/.test(await response.text()),
-      ),
+      ada.waitForResponse(async (response) => {
+        if (!response.url().includes("/wearables/")) return false;
+        // The browser has no body for a request that the page has cancelled.
+        const body = await response.text().catch(() => "");
+        return body.includes("ipfs");
+      }),
       button(bob, "Wear Top hat").click(),
     ]);
     await say(bob, "Good evening");
