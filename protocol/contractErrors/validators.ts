@@ -39,10 +39,9 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   SetSizeOutOfRange: ["the signer set has too few or too many signers", "change the size of the active set"],
   AlreadySet: ["this value was set during the deployment and cannot be changed", "no action is needed"],
   WrongCaller: ["only the designated contract can call this function", "no role can call it instead"],
-  JailTooEarly: [
-    "the guardian can jail only one validator per day",
-    "wait, or pause the lanes if more keys are compromised",
+  EpochNotAccountable: [
+    "this signer set contains a slashed key, or is not one of the last two that the registry published",
+    "publish a new signer set, and collect its signatures",
   ],
-  AnotherOperatorJailed: ["the guardian can keep only one validator jailed", "wait until it returns or is closed"],
   TooFewOperators: ["there are too few operators to form a signer set", "more operators must register"],
 };

@@ -5,11 +5,21 @@ import { publishEpoch, registerOperator, consentOf } from "../../deploy/operator
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest } from "../../protocol/crosschain/header";
 import { quorumOf, sortSigners, type QuorumProof } from "../../protocol/crosschain/quorum";
+import { expectRevertsUntil } from "../support/boundary";
 import { RemoteChain, signBits } from "../support/contracts/crosschain";
 import { DAY, LANE, STATUS, at, header, messagesEvidence, now } from "../support/contracts/validators";
 import { namedWallet } from "../support/namedWallet";
 import { scaled } from "../support/operationCount";
-import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Mainnet } from "../support/scenes/mainnet";
+import {
+  deployMainnet,
+  executeDelayed,
+  fundedAccount,
+  giveCos,
+  withRemoteGateway,
+  type Mainnet,
+} from "../support/scenes/mainnet";
+import { postInvalid } from "../support/scenes/mainnetRollup";
+import { bondedLayer2 } from "../tasks/layer2/postedLayer2";
 
 const HOUR = 3_600n;
 /** The scene registers the first five genesis operators. The others are spares. */
@@ -25,10 +35,13 @@ const keyOf = (index: number): Wallet => namedWallet(`mainnet attester ${index}`
 class Validators {
   readonly registry;
   readonly gateway;
+  /** The access manager, connected to the multisig. */
+  readonly manager;
 
   constructor(readonly mainnet: Mainnet) {
     this.registry = mainnet.deployment.validatorRegistry!;
     this.gateway = mainnet.deployment.gateway;
+    this.manager = mainnet.deployment.accessManager.connect(mainnet.multisig);
   }
 
   async as(index: number) {
@@ -53,8 +66,55 @@ class Validators {
     await expect(registry.admit(await operatorOf(candidate))).to.be.revertedWithCustomError(registry, "TooFewVotes");
   }
 
-  async jail(index: number) {
-    return this.registry.connect(this.mainnet.guardian).jail(await operatorOf(index));
+  async slash(indices: readonly number[]): Promise<void> {
+    for (const index of indices)
+      await this.mainnet.deployment.slashing!.proveMessages(...messagesEvidence(keyOf(index)));
+  }
+
+  /** Registers the candidates, schedules their admission as the multisig, and returns the time of the last call. */
+  async scheduleRecovery(candidates: readonly number[]): Promise<bigint> {
+    for (const candidate of candidates) {
+      await this.register(candidate);
+      await this.manager.schedule(this.registry, await this.recoveryCall(candidate), 0);
+    }
+    return now();
+  }
+
+  async recoveryCall(candidate: number): Promise<string> {
+    return this.registry.interface.encodeFunctionData("admitByRecovery", [(await operatorOf(candidate)).address]);
+  }
+
+  async executeRecovery(candidate: number) {
+    return this.manager.execute(this.registry, await this.recoveryCall(candidate));
+  }
+
+  /** Opens a new proposal, because the first one expires during the multisig's delay, and casts the votes. */
+  async proposeAgain(voters: readonly number[], candidate: number): Promise<void> {
+    await (await this.as(candidate)).propose();
+    await this.vote(voters, candidate);
+  }
+
+  /** Admits the candidates after one delay of the multisig. Each newcomer joins `voters` in voting for the next. */
+  async recover(voters: readonly number[], candidates: readonly number[]): Promise<void> {
+    await this.scheduleRecovery(candidates);
+    await time.increase(16n * DAY);
+    for (const [admitted, candidate] of candidates.entries()) {
+      await this.proposeAgain([...voters, ...candidates.slice(0, admitted)], candidate);
+      await this.executeRecovery(candidate);
+    }
+  }
+
+  /** Has `signers` open liveness checks until the other validators of the current set are jailed. */
+  async jailAllBut(signers: readonly number[]): Promise<void> {
+    const liveness = this.mainnet.deployment.liveness!;
+    for (let missed = 0n; missed <= (await liveness.MAX_MISSED_CHECKS()); missed++) {
+      await time.increase(HOUR);
+      await this.openCheck(signers);
+    }
+    await time.increase(DAY + HOUR);
+    for (let period = 0; period < 30 && (await liveness.closableAt()) <= (await now()); period++) {
+      await liveness.closePeriod();
+    }
   }
 
   async publishWhenAllowed(): Promise<void> {
@@ -86,9 +146,18 @@ class Validators {
     await expect(this.forge(keys, epoch)).to.be.revertedWithCustomError(this.gateway, "SignaturesLength");
   }
 
+  /** Has the multisig restore the gateway with a signer set of `keys`. */
+  async restore(keys: readonly Wallet[]): Promise<void> {
+    const signers = sortSigners(keys.map(({ address }) => address));
+    const rotation = { epoch: 2n, validUntil: (await now()) + 7n * DAY, signers };
+    const data = this.gateway.interface.encodeFunctionData("restoreEpoch", [rotation]);
+    await executeDelayed(this.mainnet, this.mainnet.multisig, [this.gateway, data]);
+  }
+
   async openCheck(signers: readonly number[]) {
     await mine();
-    const signed = header({ source: 31_337n, sourceBlock: BigInt(await time.latestBlock()) });
+    const epoch = await this.gateway.currentEpoch();
+    const signed = header({ source: 31_337n, epoch, sourceBlock: BigInt(await time.latestBlock()) });
     const proof = await this.sign(signers.map(keyOf), signed.epoch, headerDigest(signed, LANE));
     return this.mainnet.deployment.liveness!.openCheck(LANE.chainId, signed, proof.signers, proof.signatures);
   }
@@ -152,7 +221,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       await validators.expectNotAdmitted(OUTSIDER);
       await first.unjail();
       await expect(validators.vote([0], OUTSIDER)).to.be.revertedWithCustomError(first, "VotedAlready");
-      await validators.mainnet.deployment.slashing!.proveMessages(...messagesEvidence(keyOf(0)));
+      await validators.slash([0]);
       await validators.expectNotAdmitted(OUTSIDER);
     });
 
@@ -170,61 +239,13 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     });
   });
 
-  describe("jailing by the guardian", () => {
-    it("does not let three of five admit an account [VAL-3]", async () => {
-      const validators = await loadFixture(deployFive);
-      await validators.register(OUTSIDER);
-      await validators.jail(4);
-      await validators.vote(THREE, OUTSIDER);
-      await validators.expectNotAdmitted(OUTSIDER);
-    });
-
-    it("keeps no validator out of a signer set if it returns within 12 hours [VAL-14]", async () => {
-      const validators = await loadFixture(deployFive);
-      const { registry } = validators;
-      await time.increase(3n * DAY);
-      await validators.jail(4);
-      await at((await now()) + 12n * HOUR - 2n);
-      await expect(registry.publishEpoch()).to.be.revertedWithCustomError(registry, "PublishedTooEarly");
-      await (await validators.as(4)).unjail();
-      await expect(validators.jail(3)).to.be.revertedWithCustomError(registry, "JailTooEarly");
-      await registry.publishEpoch();
-      await validators.expectNoQuorum(threeKeys);
-    });
-
-    it("lowers the quorum by one signature if the validator is slower, which is a known issue", async () => {
-      const validators = await loadFixture(deployFive);
-      await validators.jail(4);
-      await validators.publishWhenAllowed();
-      await validators.forge(threeKeys);
-      await validators.expectNoQuorum(threeKeys.slice(1));
-    });
-
-    it("leaves half of every day for renewing the signer set [VAL-14]", async () => {
-      const validators = await loadFixture(deployFive);
-      const { registry } = validators;
-      await time.increase(3n * DAY);
-      await validators.jail(4);
-      expect((await registry.jailableFrom()) - (await registry.publishableFrom())).to.equal(12n * HOUR);
-    });
-
-    it("can be undone for seven days, during which the collateral can be slashed [VAL-5]", async () => {
-      const validators = await loadFixture(deployFive);
-      const { registry, mainnet } = validators;
-      const [jailed, operator] = [await validators.as(4), await operatorOf(4)];
-      await validators.jail(4);
-      const deadline = (await now()) + 7n * DAY;
-      await validators.publishWhenAllowed();
-      await mainnet.deployment.slashing!.proveMessages.staticCall(...messagesEvidence(keyOf(4)));
-      await at(deadline - 2n);
-      await expect(registry.close(operator)).to.be.revertedWithCustomError(registry, "CloseTooEarly");
-      await at(deadline - 1n);
-      await jailed.unjail();
-      expect(await validators.statusOf(4)).to.equal(STATUS.active);
-    });
-  });
-
   describe("jailing for downtime", () => {
+    async function deployJailed(): Promise<Validators> {
+      const validators = await loadFixture(deployFive);
+      await validators.jailAllBut([...THREE, 3]);
+      return validators;
+    }
+
     it("cannot be started by fewer than a quorum [VAL-9]", async () => {
       const validators = await loadFixture(deployFive);
       const liveness = validators.mainnet.deployment.liveness!;
@@ -232,20 +253,33 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     });
 
     it("does not let three of five admit an account while the fifth can return [VAL-3]", async () => {
-      const validators = await loadFixture(deployFive);
-      const liveness = validators.mainnet.deployment.liveness!;
-      for (let missed = 0n; missed <= (await liveness.MAX_MISSED_CHECKS()); missed++) {
-        await time.increase(HOUR);
-        await validators.openCheck([...THREE, 3]);
-      }
-      await time.increase(DAY + HOUR);
-      for (let period = 0; period < 4 && (await liveness.closableAt()) <= (await now()); period++) {
-        await liveness.closePeriod();
-      }
+      const validators = await loadFixture(deployJailed);
       expect(await validators.statusOf(4)).to.equal(STATUS.inactive);
       await validators.register(OUTSIDER);
       await validators.vote(THREE, OUTSIDER);
       await validators.expectNotAdmitted(OUTSIDER);
+    });
+
+    it("lowers the quorum by one signature without any notice, which is a known issue", async () => {
+      const validators = await loadFixture(deployJailed);
+      await validators.registry.publishEpoch();
+      await validators.forge(threeKeys);
+      await validators.expectNoQuorum(threeKeys.slice(1));
+    });
+
+    it("can be undone for seven days, during which the collateral can be slashed [VAL-5]", async () => {
+      const validators = await loadFixture(deployJailed);
+      const { registry, mainnet } = validators;
+      const jailed = await validators.as(4);
+      const operator = await operatorOf(4);
+      const deadline = (await registry.operatorOf(operator)).inactiveSince + 7n * DAY;
+      await validators.publishWhenAllowed();
+      await mainnet.deployment.slashing!.proveMessages.staticCall(...messagesEvidence(keyOf(4)));
+      await at(deadline - 2n);
+      await expect(registry.close(operator)).to.be.revertedWithCustomError(registry, "CloseTooEarly");
+      await at(deadline - 1n);
+      await jailed.unjail();
+      expect(await validators.statusOf(4)).to.equal(STATUS.active);
     });
   });
 
@@ -280,34 +314,81 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     });
   });
 
-  describe("restoring an expired signer set", () => {
+  describe("restoring an expired signer set on a remote chain", () => {
     const ownKeys = range(0, 4).map((index) => namedWallet(`recovery key ${index}`));
 
-    async function restore({ gateway, mainnet }: Validators, keys: readonly Wallet[]): Promise<void> {
-      const signers = sortSigners(keys.map(({ address }) => address));
-      const rotation = { epoch: 2n, validUntil: (await now()) + 7n * DAY, signers };
-      const data = gateway.interface.encodeFunctionData("restoreEpoch", [rotation]);
-      await executeDelayed(mainnet, mainnet.multisig, [gateway, data]);
+    async function loadRemote(): Promise<Validators> {
+      const { mainnet } = await loadFixture(deployFive);
+      return new Validators({ ...mainnet, deployment: await withRemoteGateway(mainnet) });
     }
 
     it("is impossible while the set is valid", async () => {
-      const validators = await loadFixture(deployFive);
-      await expect(restore(validators, [...threeKeys, ownKeys[0]!])).to.be.revertedWithCustomError(
+      const validators = await loadRemote();
+      await expect(validators.restore([...threeKeys, ownKeys[0]!])).to.be.revertedWithCustomError(
         validators.gateway,
         "EpochStillValid",
       );
     });
 
     it("gives no quorum to the multisig and one validator, but does with two, which is a known issue", async () => {
-      const validators = await loadFixture(deployFive);
+      const validators = await loadRemote();
       await time.increase(7n * DAY);
-      await expect(restore(validators, [keyOf(0), keyOf(4), ...ownKeys.slice(0, 2)])).to.be.revertedWithCustomError(
+      await expect(validators.restore([keyOf(0), keyOf(4), ...ownKeys.slice(0, 2)])).to.be.revertedWithCustomError(
         validators.gateway,
         "TooFewSignersRetained",
       );
-      await restore(validators, [keyOf(0), keyOf(1), keyOf(4), ownKeys[0]!]);
+      await validators.restore([keyOf(0), keyOf(1), keyOf(4), ownKeys[0]!]);
       await validators.expectNoQuorum([keyOf(0), ...ownKeys]);
       await validators.forge([keyOf(0), keyOf(1), ...ownKeys]);
+    });
+  });
+
+  describe("admission by recovery", () => {
+    const ACCOMPLICES = range(OUTSIDER, OUTSIDER + 4);
+
+    it("gives no seat to the multisig and one of five validators [VAL-14]", async () => {
+      const validators = await loadFixture(deployFive);
+      await expect(validators.recover([0], [OUTSIDER])).to.be.revertedWithCustomError(
+        validators.registry,
+        "TooFewVotes",
+      );
+    });
+
+    it("gives a quorum to the multisig and two of five validators, which is a known issue", async () => {
+      const validators = await loadFixture(deployFive);
+      await validators.recover([0, 1], ACCOMPLICES);
+      await validators.publishWhenAllowed();
+      await validators.forge([0, 1, ...ACCOMPLICES].map(keyOf));
+    });
+
+    it("waits 16 days, and cannot be called directly or by the guardian [VAL-14]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry, manager, mainnet } = validators;
+      const candidate = await operatorOf(OUTSIDER);
+      const direct = registry.connect(mainnet.multisig).admitByRecovery(candidate);
+      await expect(direct).to.be.revertedWithCustomError(manager, "AccessManagerNotScheduled");
+      const byGuardian = registry.connect(mainnet.guardian).admitByRecovery(candidate);
+      await expect(byGuardian).to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized");
+
+      const scheduledAt = await validators.scheduleRecovery([OUTSIDER]);
+      await time.increase(15n * DAY);
+      await validators.proposeAgain([0, 1], OUTSIDER);
+      const execute = () => validators.executeRecovery(OUTSIDER);
+      await expectRevertsUntil(scheduledAt + 16n * DAY, execute, manager, "AccessManagerNotReady");
+      expect(await validators.statusOf(OUTSIDER)).to.equal(STATUS.active);
+    });
+
+    it("admits nobody if the security council cancels the multisig's calls [VAL-14]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { manager, mainnet } = validators;
+      await validators.scheduleRecovery(ACCOMPLICES);
+      await time.increase(16n * DAY);
+      await manager.connect(mainnet.council).cancelAll(mainnet.multisig);
+      for (const candidate of ACCOMPLICES) {
+        await validators.proposeAgain([0, 1], candidate);
+        const execution = validators.executeRecovery(candidate);
+        await expect(execution).to.be.revertedWithCustomError(manager, "AccessManagerNotScheduled");
+      }
     });
   });
 
@@ -316,15 +397,6 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       const { needed } = await loadFixture(deployCrowded);
       for (const [count, votes] of needed) expect(votes, `${count} members`).to.be.at.least(quorumOf(count));
       expect([6, 21, 23].map((count) => needed.get(count))).to.deep.equal([5n, 15n, 16n]);
-    });
-
-    it("lets the guardian remove one signer and no second one while the first can return [VAL-14]", async () => {
-      const { validators } = await loadFixture(deployCrowded);
-      await validators.jail(20);
-      await time.increase(6n * DAY);
-      await expect(validators.jail(19)).to.be.revertedWithCustomError(validators.registry, "AnotherOperatorJailed");
-      await validators.publishWhenAllowed();
-      await validators.expectNoQuorum(range(0, 13).map(keyOf));
     });
 
     it("sells seats for COS only to members, so that a quorum still takes 14 of them [VAL-4]", async () => {
@@ -350,5 +422,103 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       await validators.vote(group, OUTSIDER);
       await validators.expectNotAdmitted(OUTSIDER);
     });
+  });
+});
+
+describe("Recovery of the validator set, on the mainnet values", () => {
+  const NEWCOMERS = range(OUTSIDER, OUTSIDER + 4);
+
+  describe("after four of five validators were slashed", () => {
+    const SLASHED = [0, 1, 2, 3];
+    const slashedKeys = SLASHED.map(keyOf);
+
+    async function deploySlashed(): Promise<Validators> {
+      const validators = await loadFixture(deployFive);
+      await validators.slash(SLASHED);
+      return validators;
+    }
+
+    it("reverts with WrongCaller if the slashed keys renew their set on the home gateway [VAL-15]", async () => {
+      const validators = await loadFixture(deploySlashed);
+      const { gateway } = validators;
+      await time.increase(6n * DAY);
+      const signers = sortSigners(slashedKeys.map(({ address }) => address));
+      const rotation = { epoch: 2n, validUntil: (await now()) + 7n * DAY, signers };
+      const proof = await validators.sign(slashedKeys, 1n, await gateway.rotationDigest(rotation));
+      const renewal = gateway.rotate(rotation, proof.signers, proof.signatures);
+      await expect(renewal).to.be.revertedWithCustomError(gateway, "WrongCaller");
+    });
+
+    it("reverts with WrongCaller if RECOVERY reinstalls the slashed keys on the home gateway [VAL-15]", async () => {
+      const validators = await loadFixture(deploySlashed);
+      await time.increase(7n * DAY);
+      await expect(validators.restore(slashedKeys)).to.be.revertedWithCustomError(validators.gateway, "WrongCaller");
+    });
+
+    it("accepts no certificate, liveness check or delivery from the slashed keys [VAL-16]", async () => {
+      const validators = await loadFixture(deploySlashed);
+      const { gateway, mainnet } = validators;
+      const { rollup } = mainnet.deployment.rollup!;
+      const { hash, batch } = await postInvalid(await bondedLayer2(mainnet, await fundedAccount("sequencer")));
+      const proof = await validators.sign(slashedKeys, 1n, await rollup.certificateDigest(hash, batch.number, 1n));
+      const certificate = rollup.certify(batch, 1n, proof.signers, proof.signatures);
+      await expect(certificate).to.be.revertedWithCustomError(rollup, "EpochNotAccountable");
+      await expect(validators.openCheck(SLASHED)).to.be.revertedWithCustomError(rollup, "EpochNotAccountable");
+      await expect(validators.forge(slashedKeys)).to.be.revertedWithCustomError(gateway, "LanePaused");
+    });
+
+    it("delivers messages again once the multisig and the last validator have admitted three [VAL-14]", async () => {
+      const validators = await loadFixture(deploySlashed);
+      const { gateway, registry, mainnet } = validators;
+      const newcomers = NEWCOMERS.slice(0, 3);
+      await validators.recover([4], newcomers);
+      await validators.publishWhenAllowed();
+      const resume = gateway.interface.encodeFunctionData("unpauseLane", [LANE.chainId]);
+      await executeDelayed(mainnet, mainnet.multisig, [gateway, resume]);
+
+      await validators.forge(newcomers.map(keyOf));
+      expect(await registry.isAccountable(2)).to.equal(true);
+      await expect(validators.forge(slashedKeys, 1n)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
+    });
+
+    it("lets the multisig alone choose the next set if the last validator is slashed too [VAL-14]", async () => {
+      const validators = await loadFixture(deploySlashed);
+      await validators.slash([4]);
+      await validators.recover([], NEWCOMERS);
+      await validators.publishWhenAllowed();
+      expect([...(await validators.gateway.signersOf(2))]).to.have.members(
+        NEWCOMERS.map((index) => keyOf(index).address),
+      );
+    });
+  });
+
+  it("outvotes and jails two of five validators that refuse to sign or have lost all their keys [VAL-14]", async () => {
+    const validators = await loadFixture(deployFive);
+    const working = [0, 1, 2];
+    await validators.expectNoQuorum(working.map(keyOf));
+    await validators.recover(working, [OUTSIDER]);
+    await validators.publishWhenAllowed();
+    await validators.forge([...working, OUTSIDER].map(keyOf));
+
+    await validators.jailAllBut([...working, OUTSIDER]);
+    for (const absent of [3, 4]) expect(await validators.statusOf(absent)).to.equal(STATUS.inactive);
+  });
+
+  it("restores a quorum if three of five validators have lost all their keys [VAL-14]", async () => {
+    const validators = await loadFixture(deployFive);
+    await validators.recover([0, 1], NEWCOMERS);
+    await validators.publishWhenAllowed();
+    await expect(validators.openCheck([0, 1, ...NEWCOMERS])).to.not.be.reverted;
+  });
+
+  it("publishes a set again if so many validators have left that two remain [VAL-14]", async () => {
+    const validators = await loadFixture(deployFive);
+    const { registry } = validators;
+    for (const index of [2, 3, 4]) await (await validators.as(index)).revoke();
+    await time.increase(DAY);
+    await expect(registry.publishEpoch()).to.be.revertedWithCustomError(registry, "TooFewOperators");
+    await validators.recover([0, 1], NEWCOMERS.slice(0, 2));
+    await validators.publishWhenAllowed();
+    await validators.forge([0, 1, OUTSIDER].map(keyOf));
   });
 });

@@ -9,18 +9,17 @@ import { sortSigners, type QuorumProof } from "../../protocol/crosschain/quorum"
 import { DAY, HOUR, expectRevertsUntil, sendAt, timeOf } from "../support/boundary";
 import { REMOTE_CHAIN, RemoteChain, onRemote, signBits, signerWallets } from "../support/contracts/crosschain";
 import { KIND } from "../support/contracts/staking";
-import {
-  LANE,
-  STATUS,
-  header,
-  messagesEvidence,
-  now,
-  signedHeader,
-  signedRotation,
-} from "../support/contracts/validators";
+import { LANE, header, messagesEvidence, now, signedHeader, signedRotation } from "../support/contracts/validators";
 import { namedWallet } from "../support/namedWallet";
 import { scaled } from "../support/operationCount";
-import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Call } from "../support/scenes/mainnet";
+import {
+  deployMainnet,
+  executeDelayed,
+  fundedAccount,
+  giveCos,
+  withRemoteGateway,
+  type Call,
+} from "../support/scenes/mainnet";
 import { run } from "../tasks/support";
 
 // The numbers in this file are those of docs/security/threat-model.md and of the pages that it links to. They are
@@ -47,7 +46,7 @@ async function fiveValidators() {
     nodes: nodeStaking!,
     delegation: delegation!,
     cos: token!.cos,
-    home: { chainId: 31_337n, gateway: await gateway.getAddress() },
+    target: { chainId: 31_337n, gateway: await gateway.getAddress() },
     user: await fundedAccount("user"),
     publishedAt: await now(),
   };
@@ -65,6 +64,14 @@ async function fullSet(): Promise<Scene> {
     attesters.push(attester);
   }
   return { ...scene, operators: scene.accounts, attesters, publishedAt: await publish(scene) };
+}
+
+/** Loads a scene, and replaces its gateway with a remote chain's, which accepts rotations and restorations. */
+async function loadRemote(fixture: () => Promise<Scene>): Promise<Scene> {
+  const scene = await loadFixture(fixture);
+  const deployment = await withRemoteGateway(scene);
+  const { gateway } = deployment;
+  return { ...scene, deployment, gateway, target: { chainId: 31_337n, gateway: await gateway.getAddress() } };
 }
 
 /** Publishes the next signer set as early as possible, and returns the time of publication. */
@@ -87,15 +94,15 @@ async function deliveryBy(scene: Scene, keys: readonly Wallet[], remote = oneMes
   const { inSeq } = await scene.gateway.laneState(REMOTE_CHAIN);
   remote.epoch = epoch ?? (await scene.gateway.currentEpoch());
   const delivery = remote.delivery(keys.slice(0, 1), { from: inSeq + 1n });
-  return { ...delivery, ...(await sign(scene, remote.epoch, keys, headerDigest(delivery.header, scene.home))) };
+  return { ...delivery, ...(await sign(scene, remote.epoch, keys, headerDigest(delivery.header, scene.target))) };
 }
 
 async function deliver(...args: Parameters<typeof deliveryBy>) {
   return args[0].gateway.deliver(encodeDelivery(await deliveryBy(...args)));
 }
 
-function oneMessage({ home }: Scene): RemoteChain {
-  const remote = new RemoteChain(home);
+function oneMessage({ target }: Scene): RemoteChain {
+  const remote = new RemoteChain(target);
   remote.send({ recipient: RECIPIENT });
   return remote;
 }
@@ -105,10 +112,10 @@ async function rotationTo({ gateway }: Scene, keys: readonly Wallet[], validUnti
   return { epoch: (await gateway.currentEpoch()) + 1n, validUntil, signers };
 }
 
-/** Has `keys` sign a rotation of the home gateway to four of the attacker's keys, and submits it. */
+/** Has `keys` sign a rotation of the gateway to four of the attacker's keys, and submits it. */
 async function rotate(scene: Scene, keys: readonly Wallet[], validUntil: bigint) {
   const rotation = await rotationTo(scene, OUTSIDERS.slice(0, 4), validUntil);
-  const { signers, signatures } = await sign(scene, rotation.epoch - 1n, keys, rotationDigest(rotation, scene.home));
+  const { signers, signatures } = await sign(scene, rotation.epoch - 1n, keys, rotationDigest(rotation, scene.target));
   return scene.gateway.rotate(rotation, signers, signatures);
 }
 
@@ -145,18 +152,25 @@ describe("Mainnet values: validators and the bridge", () => {
       remote.send({ recipient: RECIPIENT });
       const late = sendAt(publishedAt + 7n * DAY + 1n, () => deliver(scene, quorum, remote));
       await expect(late).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
-      const renewal = rotate(scene, quorum, publishedAt + 8n * DAY);
+    });
+
+    it("rejects a rotation on a remote chain once the set has expired", async () => {
+      const scene = await loadRemote(fiveValidators);
+      const { gateway, attesters, publishedAt } = scene;
+      const renewal = sendAt(publishedAt + 7n * DAY + 1n, () =>
+        rotate(scene, attesters.slice(1), publishedAt + 8n * DAY),
+      );
       await expect(renewal).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
     it("does not let a quorum install a set that is valid for more than seven days", async () => {
-      const scene = await loadFixture(fiveValidators);
+      const scene = await loadRemote(fiveValidators);
       const install = () => rotate(scene, scene.attesters.slice(1), scene.publishedAt + 8n * DAY);
       await expectRevertsUntil(scene.publishedAt + DAY, install, scene.gateway, "ValidityOutOfRange");
     });
 
     it("limits signed rotations to one every six hours, once a week of unused rotations is spent", async () => {
-      const scene = await loadFixture(fiveValidators);
+      const scene = await loadRemote(fiveValidators);
       const validUntil = scene.publishedAt + DAY;
       const first = await timeOf(rotate(scene, scene.attesters.slice(1), validUntil));
       const again = () => rotate(scene, OUTSIDERS.slice(0, 3), validUntil);
@@ -179,7 +193,7 @@ describe("Mainnet values: validators and the bridge", () => {
     });
 
     it("does not let RECOVERY replace a set until it has expired, or make it expire early", async () => {
-      const scene = await loadFixture(fiveValidators);
+      const scene = await loadRemote(fiveValidators);
       const { gateway, multisig, publishedAt } = scene;
       const manager = scene.deployment.accessManager.connect(multisig);
       const floor = executeDelayed(scene, multisig, [gateway, gateway.interface.encodeFunctionData("raiseFloor", [2])]);
@@ -190,12 +204,10 @@ describe("Mainnet values: validators and the bridge", () => {
       await expectRevertsUntil(publishedAt + 7n * DAY + 1n, restore, gateway, "EpochStillValid");
     });
 
-    it("does not publish a set of three, or let the guardian jail one of the last four validators", async () => {
+    it("does not publish a set of three", async () => {
       const scene = await loadFixture(fiveValidators);
-      const { registry, operators, guardian } = scene;
+      const { registry, operators } = scene;
       await registry.connect(operators[0]).revoke();
-      const jailing = registry.connect(guardian).jail(operators[1]!);
-      await expect(jailing).to.be.revertedWithCustomError(registry, "TooFewOperators");
       await registry.connect(operators[1]).revoke();
       await expect(publish(scene)).to.be.revertedWithCustomError(registry, "TooFewOperators");
     });
@@ -218,10 +230,10 @@ describe("Mainnet values: validators and the bridge", () => {
     });
 
     it("takes 100 BNB for a single false statement about the home gateway, and nothing for a true one", async () => {
-      const { gateway, slashing, nodes, attesters, home } = await loadFixture(fiveValidators);
+      const { gateway, slashing, nodes, attesters, target } = await loadFixture(fiveValidators);
       const { outAcc } = await gateway.laneState(REMOTE_CHAIN);
       const prove = (acc: string) => {
-        const statement = signedHeader(attesters[0]!, header({ source: home.chainId, toSeq: 0n, acc }));
+        const statement = signedHeader(attesters[0]!, header({ source: target.chainId, toSeq: 0n, acc }));
         return slashing.proveInvalidHead(LANE, statement, { acc: outAcc, leavesAfter: "0x" });
       };
       await expect(prove(outAcc)).to.be.revertedWithCustomError(slashing, "StatementIsValid");
@@ -279,15 +291,16 @@ describe("Mainnet values: validators and the bridge", () => {
   });
 
   describe("lanes", () => {
-    it("stops messages at once when the guardian pauses it, but not the rotation of the signer set", async () => {
+    it("stops messages at once when the guardian pauses it, but not the renewal of the signer set", async () => {
       const scene = await loadFixture(fiveValidators);
-      const { gateway, guardian, publishedAt } = scene;
+      const { gateway, guardian } = scene;
       const quorum = scene.attesters.slice(1);
       await gateway.connect(guardian).pauseAll();
       await expect(deliver(scene, quorum)).to.be.revertedWithCustomError(gateway, "LanePaused");
       const sending = gateway.sendMessage(onRemote(RECIPIENT), "0x", []);
       await expect(sending).to.be.revertedWithCustomError(gateway, "LanePaused");
-      await expect(rotate(scene, quorum, publishedAt + DAY)).to.emit(gateway, "EpochRotated");
+      await publish(scene);
+      expect(await gateway.currentEpoch()).to.equal(2);
     });
   });
 
@@ -322,7 +335,7 @@ describe("Mainnet values: validators and the bridge", () => {
 
     it("releases at most 1,000 tokens at once to a forging quorum, and twice that within a day", async () => {
       const scene = await loadFixture(withLockbox);
-      const [remote, limit] = [new RemoteChain(scene.home), parseEther("1000")];
+      const [remote, limit] = [new RemoteChain(scene.target), parseEther("1000")];
       const first = await timeOf(forge(scene, remote, limit + 1n, limit, 1n));
       expect(await scene.cos.balanceOf(RECIPIENT)).to.equal(limit);
       await sendAt(first + DAY - 1n, () => forge(scene, remote, limit));
@@ -335,7 +348,7 @@ describe("Mainnet values: validators and the bridge", () => {
       const scene = await loadFixture(withLockbox);
       const [lockbox, remote, amount] = [
         scene.lockbox.connect(scene.multisig),
-        new RemoteChain(scene.home),
+        new RemoteChain(scene.target),
         parseEther("5000"),
       ];
       await lockbox.changeDefaultAdminDelay(0);
@@ -375,22 +388,28 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(scene.gateway.deliver(delivery)).to.be.revertedWithCustomError(scene.gateway, "NothingToDeliver");
     });
 
-    it("needs 14 to install a signer set of their own, which costs each of them its 100 BNB", async () => {
-      const scene = await loadFixture(fullSet);
-      const { gateway, slashing, home } = scene;
-      const [quorum, validUntil] = [scene.attesters.slice(7), scene.publishedAt + DAY];
-      const rotation = await rotationTo(scene, OUTSIDERS.slice(0, 4), validUntil);
+    it("needs 14 to install a signer set of their own on a remote chain", async () => {
+      const scene = await loadRemote(fullSet);
+      const quorum = scene.attesters.slice(7);
+      const validUntil = scene.publishedAt + DAY;
       await expect(rotate(scene, quorum.slice(1), validUntil)).to.be.revertedWithCustomError(
-        gateway,
+        scene.gateway,
         "SignaturesLength",
       );
-      await rotate(scene, quorum, validUntil);
-      for (const key of quorum) await slashing.proveInvalidRotation(home, signedRotation(key, rotation, home));
+      await expect(rotate(scene, quorum, validUntil)).to.emit(scene.gateway, "EpochRotated");
+    });
+
+    it("takes 100 BNB from each of 14 that sign a rotation to a signer set of their own", async () => {
+      const scene = await loadFixture(fullSet);
+      const rotation = await rotationTo(scene, OUTSIDERS.slice(0, 4), scene.publishedAt + DAY);
+      for (const key of scene.attesters.slice(7)) {
+        await scene.slashing.proveInvalidRotation(LANE, signedRotation(key, rotation));
+      }
       expect(await scene.nodes.unswept()).to.equal(parseEther("1400"));
     });
 
     it("does not let RECOVERY give a quorum to 7 of the last validators, in one step or in two", async () => {
-      const scene = await loadFixture(fullSet);
+      const scene = await loadRemote(fullSet);
       const { gateway, multisig, attesters } = scene;
       const restore = async (keys: readonly Wallet[]): Promise<void> => {
         // Whichever set is current has expired after this wait.
@@ -407,7 +426,7 @@ describe("Mainnet values: validators and the bridge", () => {
     });
 
     it("lets RECOVERY give a quorum to 8 of the last validators after an expiry", async () => {
-      const scene = await loadFixture(fullSet);
+      const scene = await loadRemote(fullSet);
       const { attesters, publishedAt } = scene;
       const accomplices = [...attesters.slice(0, 8), ...OUTSIDERS.slice(0, 6)];
       await time.increaseTo(publishedAt + 7n * DAY);
@@ -433,16 +452,6 @@ describe("Mainnet values: validators and the bridge", () => {
         await scene.registry.publishEpoch();
       }
       expect(await isPaused(scene)).to.equal(true);
-    });
-
-    it("lets the guardian jail one validator a day, also through the access manager", async () => {
-      const { deployment, registry, guardian, operators } = await loadFixture(fullSet);
-      const jailedAt = await timeOf(registry.connect(guardian).jail(operators[0]!));
-      await registry.connect(operators[0]).unjail();
-      const second = registry.interface.encodeFunctionData("jail", [operators[1]!.address]);
-      const jail = () => deployment.accessManager.connect(guardian).execute(registry, second);
-      await expectRevertsUntil(jailedAt + DAY, jail, registry, "JailTooEarly");
-      expect((await registry.operatorOf(operators[1]!)).status).to.equal(STATUS.inactive);
     });
   });
 });

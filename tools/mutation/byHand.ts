@@ -169,9 +169,9 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
   "validators/ValidatorRegistry.sol": [
     ["DELEGATION.slash(account, OFFENCE_BPS);", "DELEGATION.slash(account, MISSED_BPS);"],
     ["DELEGATION.slash(operator, MISSED_BPS);", "DELEGATION.slash(operator, OFFENCE_BPS);"],
-    ["_deactivate(operator, Absence.Jailed);", "_deactivate(operator, Absence.Missed);"],
-    ["_deactivate(operator, Absence.Missed);", "_deactivate(operator, Absence.Jailed);"],
-    ["_deactivate(msg.sender, Absence.Revoked);", "_deactivate(msg.sender, Absence.Jailed);"],
+    ["_admit(candidate, recoveryVotesNeeded());", "_admit(candidate, votesNeeded(candidate));"],
+    ["_deactivate(operator, Absence.Missed);", "_deactivate(operator, Absence.Revoked);"],
+    ["_deactivate(msg.sender, Absence.Revoked);", "_deactivate(msg.sender, Absence.Missed);"],
     ["_setStatus(account, OperatorStatus.Slashed);", "_setStatus(account, OperatorStatus.Closed);"],
     ["_setStatus(operator, OperatorStatus.Closed);", "_setStatus(operator, OperatorStatus.Slashed);"],
     ["_setStatus(weakest, OperatorStatus.Standby);", "_setStatus(weakest, OperatorStatus.Inactive);"],
@@ -188,16 +188,11 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
       "CompactSignature.recover(signerClaimDigest(msg.sender, signer), consent)",
       "CompactSignature.recover(signerClaimDigest(signer, signer), consent)",
     ],
-    [
-      "Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue)",
-      "Latest(epoch, uint64(block.timestamp), 0, recent, false, false)",
-    ],
-    [
-      "Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue)",
-      "Latest(epoch, uint64(block.timestamp), _latest.slashed, recent, false, _latest.pauseDue)",
-    ],
-    ["_latest.slashed == 0 ? 0 : _latest.recent", "0"],
-    ["_latest.slashed == 0 ? 0 : _latest.recent", "_latest.recent"],
+    ["pauseDue: previous.pauseDue,", "pauseDue: false,"],
+    ["slashed: 0,", "slashed: previous.slashed,"],
+    ["isPreviousSlashed: previous.slashed != 0", "isPreviousSlashed: previous.isPreviousSlashed"],
+    ["previous.slashed == 0 ? 0 : previous.recent", "0"],
+    ["previous.slashed == 0 ? 0 : previous.recent", "previous.recent"],
     ["_latest.recent = 0;", ""],
     ["2 * gateway.ROTATION_DELAY()", "gateway.ROTATION_DELAY()"],
     [
@@ -209,7 +204,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["check.signed |= uint32(signers);", "check.signed = uint32(signers);"],
     ["uptime.window |= 1;", "uptime.window = 1;"],
     ["check.signed |= uint32(signers);", "check.signed ^= uint32(signers);"],
-    ["REGISTRY.jailMissing(operator);", "REGISTRY.jail(operator);"],
+    ["REGISTRY.jailMissing(operator);", "REGISTRY.jailMissing(msg.sender);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, proposer, signed, absent);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, paid, active, absent);"],
     [

@@ -534,6 +534,16 @@ describe("Quorum", () => {
         .withArgs(admin, ZeroAddress);
     });
 
+    it("is the only way to install a set, so a signed rotation reverts with WrongCaller [VAL-15]", async () => {
+      const [registry, stranger] = await ethers.getSigners();
+      const gateway = await loadFixture(atHome);
+      const rotation = await nextRotation(2n, signerWallets(4));
+      const { signers, signatures } = signBits(signerWallets(4), lowest(3), await gateway.rotationDigest(rotation));
+      await expect(gateway.connect(stranger).rotate(rotation, signers, signatures))
+        .to.be.revertedWithCustomError(gateway, "WrongCaller")
+        .withArgs(stranger, registry);
+    });
+
     it("opens a gateway that started without an epoch", async () => {
       const gateway = await loadFixture(atHome);
       expect(await gateway.currentEpoch()).to.equal(1n);

@@ -3,8 +3,15 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { TypedDataEncoder, concat, type Wallet } from "ethers";
 import type { CertificateSlashing } from "../../../typechain-types";
-import { deploy, proveQuorum, signBits, signDigest } from "../../support/contracts/crosschain";
-import { DEPOSIT, OFFENCE, STATUS, deployRegistry, register } from "../../support/contracts/validators";
+import { deploy, deployGateway, proveQuorum, signBits, signDigest } from "../../support/contracts/crosschain";
+import {
+  DEPOSIT,
+  OFFENCE,
+  STATUS,
+  deployRegistry,
+  messagesEvidence,
+  register,
+} from "../../support/contracts/validators";
 import {
   Layer2,
   PARAMS,
@@ -90,6 +97,30 @@ describe("certificates", () => {
     await expect(rollup.certify(posted.batch, epoch, signers, signatures)).to.emit(rollup, "BatchCertified");
   });
 
+  it("revert with EpochNotAccountable if the signer set has a slashed key, even one that did not sign [VAL-16]", async () => {
+    const { rollup, registry, statementSlashing, wallets, domain, posted } = await loadFixture(deployCertified);
+    const remaining = wallets.slice(0, 4);
+    const certify = (epoch: bigint, set: readonly Wallet[]) => {
+      const { signers, signatures } = proveQuorum(set, digestOf({ domain }, posted.hash, 1n, epoch));
+      return rollup.certify(posted.batch, epoch, signers, signatures);
+    };
+    await statementSlashing.proveMessages(...messagesEvidence(wallets[4]!));
+    await expect(certify(1n, wallets)).to.be.revertedWithCustomError(rollup, "EpochNotAccountable").withArgs(1);
+    await registry.publishEpoch();
+    await expect(certify(1n, wallets)).to.be.revertedWithCustomError(rollup, "EpochNotAccountable").withArgs(1);
+    await expect(certify(2n, remaining)).to.emit(rollup, "BatchCertified");
+  });
+
+  it("revert with EpochNotAccountable if the gateway has no registry [VAL-16]", async () => {
+    const fixture = await deployRollupFrom(await ethers.getSigners(), PARAMS, undefined, await deployGateway());
+    const { rollup, wallets } = fixture;
+    const posted = await new Layer2(fixture).run(EMPTY);
+    const { signers, signatures } = proveQuorum(wallets, digestOf(fixture, posted.hash, 1n));
+    await expect(rollup.certify(posted.batch, 1, signers, signatures))
+      .to.be.revertedWithCustomError(rollup, "EpochNotAccountable")
+      .withArgs(1);
+  });
+
   it("are for one batch, one number, one epoch", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
@@ -143,12 +174,13 @@ async function deployCertified() {
     await registry.getAddress(),
     await fixture.rollup.getAddress(),
   ]);
-  await registry.setSlashers(registered.slashing, slashing);
+  const statementSlashing = registered.slashing;
+  await registry.setSlashers(statementSlashing, slashing);
   const layer2 = new Layer2(fixture);
   const posted = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
   const above = await layer2.run(EMPTY);
   const epoch = await registry.latestEpoch();
-  return { ...registered, ...fixture, registry, members, slashing, layer2, posted, above, epoch };
+  return { ...registered, ...fixture, registry, members, slashing, statementSlashing, layer2, posted, above, epoch };
 }
 
 type Signed = Pick<PostedBatch, "hash" | "batch">;

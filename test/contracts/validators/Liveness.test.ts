@@ -1,12 +1,12 @@
+import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { ZeroAddress, ZeroHash, concat, parseEther, type ContractTransactionResponse, type Wallet } from "ethers";
+import { ZeroAddress, ZeroHash, concat, parseEther, type ContractTransactionResponse } from "ethers";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
-import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { Liveness, ReleaseMock } from "../../../typechain-types";
 import type { RewardCreditedEvent } from "../../../typechain-types/contracts/validators/Delegation";
-import { REMOTE_CHAIN, deploy, signDigest, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import { REMOTE_CHAIN, deploy, signDigest } from "../../support/contracts/crosschain";
 import {
   ABSENCE,
   DAY,
@@ -18,9 +18,9 @@ import {
   at,
   deployFull,
   deployPublished,
-  hash,
   header,
   highS,
+  messagesEvidence,
   now,
   register,
   setBond,
@@ -266,9 +266,23 @@ describe("Liveness", () => {
       const { liveness, call } = await setup();
       for (const epoch of [0n, 2n]) {
         await expect(call(await fresh({ epoch }), [0, 1, 2, 3]))
-          .to.be.revertedWithCustomError(liveness, "NotAnEpochOfRegistry")
-          .withArgs(epoch);
+          .to.be.revertedWithCustomError(liveness, "CheckEpochExpired")
+          .withArgs(epoch, anyUint, 0);
       }
+    });
+
+    it("reverts with EpochNotAccountable after a slash, until a new set is published [VAL-16]", async () => {
+      const { registry, slashing, liveness, members, call } = await setup();
+      await slashing.proveMessages(...messagesEvidence(members[4]!.key));
+      await expect(call(await fresh(), [0, 1, 2, 3]))
+        .to.be.revertedWithCustomError(liveness, "EpochNotAccountable")
+        .withArgs(1);
+
+      await registry.publishEpoch();
+      const signed = await fresh({ epoch: 2n });
+      const keys = inOrder(members.slice(0, 4)).map(({ key }) => key);
+      const signatures = concat(keys.map((key) => signDigest(key, headerDigest(signed, LANE))));
+      await expect(liveness.openCheck(REMOTE_CHAIN, signed, 0b1111n, signatures)).to.not.be.reverted;
     });
 
     it("reverts when the gateway does not accept the epoch any more", async () => {
@@ -518,20 +532,20 @@ describe("Liveness", () => {
       expect((await close(fixture)).has(victim.address)).to.equal(false);
     });
 
-    it("pays who was jailed and came back for the rest of the day", async () => {
+    it("pays a validator that left and returned for the time in which it was active", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, members } = fixture;
-      const [jailed] = members as [Member];
+      const [absent] = members as [Member];
       const start = (await liveness.closableAt()) - DAY + 1n;
       await at(start + DAY / 2n);
-      await registry.jail(jailed.address);
+      await registry.connect(absent.account).revoke();
       await at(start + (DAY * 3n) / 4n);
-      await registry.connect(jailed.account).unjail();
+      await registry.connect(absent.account).unjail();
       const credited = await close(fixture);
       const elected = await liveness.queryFilter(liveness.filters.PeriodClosed());
       const proposer = elected.at(-1)!.args.proposer;
       for (const { address } of members) {
-        const [seconds, ofProposer] = address === jailed.address ? [3n, (PROPOSER * 3n) / 4n] : [4n, PROPOSER];
+        const [seconds, ofProposer] = address === absent.address ? [3n, (PROPOSER * 3n) / 4n] : [4n, PROPOSER];
         const part = ((REWARD - PROPOSER) * seconds) / 19n + (address === proposer ? ofProposer : 0n);
         expect(credited.get(address)).to.be.closeTo(part, 1n);
       }
@@ -772,28 +786,5 @@ describe("Liveness", () => {
       expect(await liveness.proposer()).to.equal(ZeroAddress);
       expect((await delegation.undistributed()) - before).to.equal(REWARD);
     });
-  });
-
-  it("does not sample an epoch that others installed", async () => {
-    const fixture = await loadFixture(deployLive);
-    const { liveness, gateway, members, home } = fixture;
-    const others: Wallet[] = signerWallets(4, "another set");
-    const rotation = {
-      epoch: 2n,
-      validUntil: (await now()) + DAY,
-      signers: sortSigners(others.map(({ address }) => address)),
-    };
-    const proof = signRotation(
-      members.map(({ key }) => key),
-      rotation,
-      home,
-    );
-    await gateway.rotate({ ...rotation, signers: [...rotation.signers] }, proof.signers, proof.signatures);
-    const shown = await fresh({ epoch: 2n, acc: hash("33") });
-    const digest = headerDigest(shown, LANE);
-    const bytes = concat(others.map((key) => signDigest(key, digest)));
-    await expect(liveness.openCheck(REMOTE_CHAIN, shown, 0b1111n, bytes))
-      .to.be.revertedWithCustomError(liveness, "NotAnEpochOfRegistry")
-      .withArgs(2);
   });
 });

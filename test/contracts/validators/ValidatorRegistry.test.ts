@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { ZeroAddress, keccak256, solidityPacked, type Wallet } from "ethers";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { ValidatorRegistry } from "../../../typechain-types";
-import { deploy, signDigest, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import { deploy, signDigest, signerWallets } from "../../support/contracts/crosschain";
 import { STATE } from "../../support/contracts/staking";
 import {
   ABSENCE,
@@ -476,28 +476,6 @@ describe("ValidatorRegistry", () => {
       expect(await registry.epochRecord(1)).to.deep.equal(before);
     });
 
-    it("follows an epoch that others installed at the gateway, after two rotation delays", async () => {
-      const { registry, gateway, members, home } = await loadFixture(deployPublished);
-      const published = await now();
-      const rotation = {
-        epoch: 7n,
-        validUntil: published + DAY,
-        signers: addresses(signerWallets(4, "another set")),
-      };
-      await time.increase(INTERVAL);
-      const proof = signRotation(
-        members.map((member) => member.key),
-        rotation,
-        home,
-      );
-      await gateway.rotate({ ...rotation, signers: [...rotation.signers] }, proof.signers, proof.signatures);
-      expect(await registry.publishableFrom()).to.equal(published + INTERVAL);
-      await registry.publishEpoch();
-      expect(await gateway.currentEpoch()).to.equal(8);
-      expect(await registry.latestEpoch()).to.equal(8);
-      expect(await registry.epochRecord(7)).to.deep.equal([0n, []]);
-    });
-
     it("publishes at once where the latest set holds a slashed key", async () => {
       const { registry, slashing, gateway, members } = await loadFixture(deployPublished);
       await slashing.proveMessages(...messagesEvidence(members[1]!.key));
@@ -634,37 +612,25 @@ describe("ValidatorRegistry", () => {
       expect((await registry.operatorOf(ZeroAddress)).status).to.equal(STATUS.none);
       // Regardless of the order, the higher bond then takes the seat.
       expect(await registry.nextActiveSetCandidate()).to.equal(others[1]!.address);
-      // The returning operator finds no free seat, and takes one by its bond.
-      await registry.connect(members[0]!.account).unjail();
-      expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.active);
-      expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.standby);
-      expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
     });
 
-    for (const [title, bond, returns] of [
-      ["takes a jailed operator's seat back from a lower bond before a set can be published", 79n, true],
-      ["leaves a jailed operator's seat to an equal bond, which is a known issue", 80n, false],
-      ["leaves a jailed operator's seat to a higher bond", 81n, false],
-    ] as const) {
-      it(`${title} [VAL-4]`, async () => {
-        const fixture = await loadFixture(deployFull);
-        const { registry, gateway, members, others } = fixture;
-        const [jailed, other] = [members[20]!, others[0]!];
-        await admit(fixture, other);
-        await setBond(fixture, other, bond);
-        await time.increase(INTERVAL);
-        await registry.jail(jailed.address);
-        await registry.enterActiveSet(other.address);
-        await registry.connect(jailed.account).unjail();
-        await registry.publishEpoch();
+    it("puts a returning operator on standby if the set is full, until it outbids the lowest bond [VAL-4]", async () => {
+      const fixture = await loadFixture(deployFull);
+      const { registry, members, others } = fixture;
+      const returning = members[0]!;
+      const successor = others[0]!;
+      await admit(fixture, successor);
+      await registry.connect(returning.account).revoke();
+      await registry.enterActiveSet(successor.address);
+      await registry.connect(returning.account).unjail();
+      expect((await registry.operatorOf(returning.address)).status).to.equal(STATUS.standby);
+      expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS + 1);
 
-        const [active, standby] = returns ? ([jailed, other] as const) : ([other, jailed] as const);
-        const keys = [...members.slice(0, 20), active].map(({ key }) => key);
-        expect(await gateway.signersOf(2)).to.deep.equal(addresses(keys));
-        expect((await registry.operatorOf(standby.address)).status).to.equal(STATUS.standby);
-        expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS + 1);
-      });
-    }
+      await registry.enterActiveSet(returning.address);
+      expect((await registry.operatorOf(returning.address)).status).to.equal(STATUS.active);
+      expect((await registry.operatorOf(successor.address)).status).to.equal(STATUS.standby);
+      expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
+    });
 
     it("keeps the seats ascending by key, whoever comes and goes [VAL-1]", async () => {
       const { registry, members } = await loadFixture(deployPublished);

@@ -175,16 +175,90 @@ describe("Admission", () => {
     });
   });
 
+  describe("admitByRecovery", () => {
+    it("reverts with AccessManagedUnauthorized if the caller has no role [VAL-14]", async () => {
+      const fixture = await loadFixture(deployCandidate);
+      const { registry, members, candidate, stranger } = fixture;
+      await voteBy(fixture, members.slice(0, 2), candidate);
+      await expect(registry.connect(stranger).admitByRecovery(candidate.address))
+        .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
+        .withArgs(stranger);
+    });
+
+    it("reverts if the account is not a candidate, or its proposal has expired", async () => {
+      const fixture = await loadFixture(deployCandidate);
+      const { registry, members, candidate, expiresAt } = fixture;
+      await voteBy(fixture, members.slice(0, 2), candidate);
+      await expect(registry.admitByRecovery(members[0]!.address)).to.be.revertedWithCustomError(
+        registry,
+        "NotACandidate",
+      );
+      await at(expiresAt);
+      await expect(registry.admitByRecovery(candidate.address)).to.be.revertedWithCustomError(
+        registry,
+        "ProposalExpired",
+      );
+    });
+
+    it("admits with two votes of five, but not with exactly a third of six [VAL-14]", async () => {
+      const fixture = await loadFixture(deployCandidate);
+      const { registry, members, others, candidate } = fixture;
+      await voteBy(fixture, members.slice(0, 2), candidate);
+      await expect(registry.admitByRecovery(candidate.address))
+        .to.emit(registry, "AdmissionExecuted")
+        .withArgs(candidate.address, 2, 5);
+
+      const next = others[1]!;
+      await register(registry, next);
+      await voteBy(fixture, members.slice(0, 2), next);
+      await expect(registry.admitByRecovery(next.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(next.address, 2, 3);
+    });
+
+    it("counts jailed operators until they are closed, and then needs the last member's vote only [VAL-14]", async () => {
+      const fixture = await loadFixture(deployPublished);
+      const { registry, members, others, admin } = fixture;
+      const candidate = others[0]!;
+      await registry.setLiveness(admin);
+      for (const { address } of members.slice(1)) await registry.jailMissing(address);
+      await time.increase(RETURN);
+      await register(registry, candidate);
+      await voteBy(fixture, members.slice(0, 1), candidate);
+      await expect(registry.admitByRecovery(candidate.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(candidate.address, 1, 2);
+
+      for (const { address } of members.slice(1)) await registry.close(address);
+      expect(await registry.recoveryVotesNeeded()).to.equal(1);
+      await expect(registry.admitByRecovery(candidate.address)).to.emit(registry, "AdmissionExecuted");
+    });
+
+    it("needs no vote only if no member and no jailed operator is left [VAL-14]", async () => {
+      const { registry, slashing, members, candidate, admin } = await loadFixture(deployCandidate);
+      await registry.setLiveness(admin);
+      for (const { account } of members.slice(1)) await registry.connect(account).revoke();
+      await registry.jailMissing(members[0]!.address);
+      await expect(registry.admitByRecovery(candidate.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(candidate.address, 0, 1);
+
+      await slashing.proveMessages(...messagesEvidence(members[0]!.key));
+      await expect(registry.admitByRecovery(candidate.address))
+        .to.emit(registry, "AdmissionExecuted")
+        .withArgs(candidate.address, 0, 0);
+    });
+  });
+
   describe("electorate", () => {
     it("keeps a jailed operator until it returns, is closed or is slashed [VAL-3]", async () => {
       const { registry, slashing, members, admin } = await loadFixture(deployCandidate);
       const [first, second] = [members[0]!, members[1]!];
       const counts = async () => [await registry.members(), await registry.electorate()];
       await registry.setLiveness(admin);
-      await registry.jail(first.address);
+      await registry.jailMissing(first.address);
       await registry.jailMissing(second.address);
-      // Three members cannot publish a signer set, so they must be able to admit a fourth.
-      expect(await counts()).to.deep.equal([3n, 4n]);
+      expect(await counts()).to.deep.equal([3n, 5n]);
       await registry.connect(first.account).unjail();
       expect(await counts()).to.deep.equal([4n, 5n]);
       await slashing.proveMessages(...messagesEvidence(second.key));
@@ -212,20 +286,39 @@ describe("Admission", () => {
       expect(await registry.electorate()).to.equal(7);
     });
 
-    it("lets three members admit a fourth once the operator that left is closed [VAL-3]", async () => {
+    it("lets three members admit a fourth only once the jailed operators are closed [VAL-3]", async () => {
       const fixture = await loadFixture(deployShortage);
       const { registry, members, candidate } = fixture;
       await time.increase(RETURN + VOTING);
       await registry.close(members[3]!.address);
       await registry.connect(candidate.account).propose();
       await voteBy(fixture, members.slice(0, 3), candidate);
+      await expect(registry.admit(candidate.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(candidate.address, 3, 4);
+      for (const { address } of members.slice(4)) await registry.close(address);
       await registry.admit(candidate.address);
       await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
     });
 
+    it("counts an inactive operator by the reason for its latest absence", async () => {
+      const { registry, members, admin } = await loadFixture(deployCandidate);
+      const { account, address } = members[0]!;
+      await registry.setLiveness(admin);
+      await registry.jailMissing(address);
+      await registry.connect(account).unjail();
+      await registry.connect(account).revoke();
+      expect(await registry.jailed()).to.equal(0);
+      await registry.connect(account).unjail();
+      await registry.jailMissing(address);
+      await registry.jailMissing(address);
+      expect(await registry.jailed()).to.equal(1);
+    });
+
     it("loses a jailed operator when it is closed, and no earlier", async () => {
-      const { registry, members } = await loadFixture(deployCandidate);
-      await registry.jail(members[0]!.address);
+      const { registry, members, admin } = await loadFixture(deployCandidate);
+      await registry.setLiveness(admin);
+      await registry.jailMissing(members[0]!.address);
       await time.increase(RETURN);
       expect(await registry.electorate()).to.equal(5);
       await registry.close(members[0]!.address);
@@ -273,18 +366,16 @@ describe("Admission", () => {
       await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted");
     });
 
-    it("needs no vote once fewer than four operators are members or can return [VAL-3]", async () => {
-      const { registry, members, others, admin, spare, endsAt } = await loadFixture(deploySpare);
-      await registry.setLiveness(admin);
+    it("still needs a vote if fewer than four operators are left [VAL-3]", async () => {
+      const { registry, members, spare, endsAt } = await loadFixture(deploySpare);
       await time.increaseTo(endsAt);
       await registry.connect(members[0]!.account).revoke();
-      await registry.jailMissing(members[1]!.address);
       await time.increase(RETURN);
-      for (const candidate of [spare, others[0]!]) await register(registry, candidate);
-      expect(await registry.votesNeeded(spare.address)).to.equal(3);
       await registry.close(members[0]!.address);
-      await expect(registry.admit(others[0]!.address)).to.be.revertedWithCustomError(registry, "TooFewVotes");
-      await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted").withArgs(spare.address, 0, 2);
+      await register(registry, spare);
+      await expect(registry.admit(spare.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(spare.address, 0, 3);
     });
   });
 

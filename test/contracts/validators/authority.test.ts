@@ -81,11 +81,19 @@ describe("An account with every role", () => {
     }
   });
 
-  it("restores no set before the first epoch", async () => {
-    const { gateway } = await loadFixture(wired);
+  it("reverts with WrongCaller if it restores a set, before the first epoch or after an expiry [VAL-15]", async () => {
+    const { gateway, registry, admin } = await loadFixture(wired);
     await expect(gateway.restoreEpoch(await ownSet()))
-      .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
-      .withArgs(0, 2);
+      .to.be.revertedWithCustomError(gateway, "WrongCaller")
+      .withArgs(admin, registry);
+
+    await registry.publishEpoch();
+    await time.increase(8n * DAY);
+    const sameKeys = { epoch: 2n, validUntil: (await now()) + DAY, signers: [...(await gateway.signersOf(1))] };
+    await expect(gateway.restoreEpoch(sameKeys))
+      .to.be.revertedWithCustomError(gateway, "WrongCaller")
+      .withArgs(admin, registry);
+    await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
   });
 
   it("stops no publication, no proof and no exit by closing the contracts [VAL-8]", async () => {

@@ -10,7 +10,7 @@ import {
 } from "../../../protocol/crosschain/header";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { Slashing } from "../../../typechain-types";
-import { REMOTE_CHAIN, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import { REMOTE_CHAIN, signerWallets } from "../../support/contracts/crosschain";
 import {
   DAY,
   DEPOSIT,
@@ -404,18 +404,15 @@ describe("ValidatorRegistry, slashing in time", () => {
     await expect(slashing.proveBlock(LANE, first, second)).to.emit(registry, "OperatorSlashed");
   });
 
-  it("counts no epoch that others installed", async () => {
-    const { registry, slashing, gateway, members, home } = await loadFixture(deployPublished);
-    const keys = members.map((member) => member.key);
-    await time.increase(INTERVAL);
-    const rotation = { epoch: 2n, validUntil: (await now()) + DAY, signers: keys.map((key) => key.address) };
-    const proof = signRotation(keys, rotation, home);
-    await gateway.rotate(rotation, proof.signers, proof.signatures);
-    await registry.publishEpoch();
-    await expect(slashing.proveMessages(...messagesEvidence(keys[0]!, 2n)))
+  it("reverts with NotInEpoch until the registry has published the headers' epoch", async () => {
+    const { registry, slashing, members } = await loadFixture(deployPublished);
+    const { key } = members[0]!;
+    await expect(slashing.proveMessages(...messagesEvidence(key, 2n)))
       .to.be.revertedWithCustomError(slashing, "NotInEpoch")
-      .withArgs(keys[0]!.address, 2);
-    await expect(slashing.proveMessages(...messagesEvidence(keys[0]!, 3n))).to.emit(registry, "OperatorSlashed");
+      .withArgs(key.address, 2);
+    await time.increase(RENEW_AFTER);
+    await registry.publishEpoch();
+    await expect(slashing.proveMessages(...messagesEvidence(key, 2n))).to.emit(registry, "OperatorSlashed");
   });
 });
 

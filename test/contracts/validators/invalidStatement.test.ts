@@ -18,8 +18,7 @@ import {
   type Target,
 } from "../../../protocol/crosschain/header";
 import { DEFAULT_GAS_LIMIT, messageLeaf } from "../../../protocol/crosschain/message";
-import type { Gateway } from "../../../typechain-types";
-import { REMOTE_CHAIN, RemoteChain, sendBurst, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import { REMOTE_CHAIN, RemoteChain, sendBurst, signerWallets } from "../../support/contracts/crosschain";
 import {
   DAY,
   DEPOSIT,
@@ -32,7 +31,6 @@ import {
   deployRegistered,
   hash,
   highS,
-  now,
   register,
   signedHeader,
   signedRotation,
@@ -497,20 +495,14 @@ describe("Slashing.proveInvalidRotation", () => {
     ).to.emit(fixture.registry, "OperatorSlashed");
   });
 
-  it("spares who carried on an epoch that others installed here, and only there", async () => {
+  it("slashes the signer of an unpublished epoch with the current keys, for the home gateway or a remote one", async () => {
     const fixture = await loadFixture(deployPublished);
-    const { slashing, gateway, members, home } = fixture;
-    const keys = members.map(({ key }) => key);
-    await time.increase(INTERVAL);
-    const installed = { epoch: 2n, validUntil: (await now()) + DAY, signers: keys.map((key) => key.address) };
-    const proof = signRotation(keys, installed, home);
-    await (gateway as Gateway).rotate(installed, proof.signers, proof.signatures);
-    const prove = (rotation: Rotation, target: Target) =>
-      slashing.proveInvalidRotation.staticCall(target, signedRotation(keys[0]!, rotation, target));
-    await expect(prove(installed, LANE)).to.be.revertedWithCustomError(slashing, "StatementIsValid");
-    await prove({ ...installed, signers: installed.signers.slice(1) }, LANE);
-    // Its own gateway gets its epochs from the registry: no quorum may rotate it to another one.
-    await prove(installed, home);
+    const { slashing, members, home } = fixture;
+    const rotation = { ...(await recordOf(fixture, 1n)), epoch: 2n };
+    for (const [index, target] of [LANE, home].entries()) {
+      const statement = signedRotation(members[index]!.key, rotation, target);
+      await expect(slashing.proveInvalidRotation(target, statement)).to.emit(fixture.registry, "OperatorSlashed");
+    }
   });
 
   it("reverts when the signer is nobody's, joined later, never had a seat, or signed in another form", async () => {

@@ -8,7 +8,6 @@ import {
   DEPOSIT,
   INTERVAL,
   PAUSER_ROLE,
-  RENEW_AFTER,
   RETURN,
   STATUS,
   admit,
@@ -16,10 +15,7 @@ import {
   claim,
   deployPublished,
   deployRegistered,
-  deployRegistry,
-  messagesEvidence,
   now,
-  register,
   setBond,
   type RegistryFixture,
 } from "../../support/contracts/validators";
@@ -30,16 +26,8 @@ async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
   return { ...fixture, since: await now() };
 }
 
-/** Six members, so that the guardian could jail two, and epoch 1 published. */
-async function deploySix(): Promise<RegistryFixture> {
-  const fixture = await deployRegistry({ genesis: 6, others: 0 });
-  for (const member of fixture.members) await register(fixture.registry, member);
-  await fixture.registry.publishEpoch();
-  return fixture;
-}
-
 describe("ValidatorRegistry, status", () => {
-  describe("revoke, jail, jailMissing", () => {
+  describe("revoke, jailMissing", () => {
     it("reverts when the operator is no member", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, members, others, stranger, admin } = fixture;
@@ -53,93 +41,25 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.connect(stranger).revoke())
         .to.be.revertedWithCustomError(registry, "NotAMember")
         .withArgs(never);
-      await expect(registry.jail(gone.address))
-        .to.be.revertedWithCustomError(registry, "NotAMember")
-        .withArgs(gone.address);
       await expect(registry.jailMissing(never)).to.be.revertedWithCustomError(registry, "NotAMember").withArgs(never);
     });
 
     it("reverts when the caller may not jail", async () => {
       const { registry, members, stranger } = await loadFixture(deployPublished);
       const as = registry.connect(stranger);
-      await expect(as.jail(members[0]!.address))
-        .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
-        .withArgs(stranger);
       await expect(as.jailMissing(members[0]!.address))
         .to.be.revertedWithCustomError(registry, "WrongCaller")
         .withArgs(stranger, await registry.liveness());
-    });
-
-    it("lets the guardian jail one member a day, so that it cannot choose a set", async () => {
-      const { registry, members } = await loadFixture(deployPublished);
-      await registry.jail(members[0]!.address);
-      const next = (await now()) + DAY;
-      await registry.connect(members[0]!.account).unjail();
-      await at(next - 1n);
-      await expect(registry.jail(members[1]!.address))
-        .to.be.revertedWithCustomError(registry, "JailTooEarly")
-        .withArgs(next - 1n, next);
-      await at(next);
-      await registry.jail(members[1]!.address);
-    });
-
-    it("lets the guardian jail no member that the smallest set needs", async () => {
-      const { registry, members } = await loadFixture(deployRevoked);
-      await expect(registry.jail(members[1]!.address))
-        .to.be.revertedWithCustomError(registry, "TooFewOperators")
-        .withArgs(4, 5);
-    });
-
-    it("lets the guardian keep only one member jailed [VAL-14]", async () => {
-      const { registry, members } = await loadFixture(deploySix);
-      await registry.jail(members[0]!.address);
-      await time.increase(RETURN);
-      await expect(registry.jail(members[1]!.address)).to.be.revertedWithCustomError(registry, "AnotherOperatorJailed");
-      await registry.close(members[0]!.address);
-      await expect(registry.jail(members[1]!.address)).to.emit(registry, "StatusSet");
-    });
-
-    it("publishes no set during the notice for the guardian's jailing, even after a slash [VAL-14]", async () => {
-      const { registry, slashing, members } = await loadFixture(deploySix);
-      await time.increase(RENEW_AFTER);
-      await registry.jail(members[0]!.address);
-      const earliest = (await now()) + INTERVAL;
-      expect(await registry.publishableFrom()).to.equal(earliest);
-      await slashing.proveMessages(...messagesEvidence(members[1]!.key));
-      await at(earliest - 1n);
-      await expect(registry.publishEpoch())
-        .to.be.revertedWithCustomError(registry, "PublishedTooEarly")
-        .withArgs(earliest - 1n, earliest);
-      await at(earliest);
-      await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
-    });
-
-    it("limits the notice to 12 hours if sets are published less often than that [VAL-14]", async () => {
-      const { registry, members } = await deployRegistry({ rotationDelay: 7n * 3_600n });
-      for (const member of members) await register(registry, member);
-      await registry.publishEpoch();
-      await time.increase(RENEW_AFTER);
-      await registry.jail(members[0]!.address);
-      expect(await registry.publishableFrom()).to.equal((await now()) + 12n * 3_600n);
-    });
-
-    it("ends the notice when the jailed operator returns", async () => {
-      const { registry, members } = await loadFixture(deployPublished);
-      await time.increase(INTERVAL);
-      await registry.jail(members[0]!.address);
-      await registry.connect(members[0]!.account).unjail();
-      await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
     });
 
     it("takes a seat, a vote and nothing else", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, nodes, delegation, members } = fixture;
       await registry.setLiveness(fixture.admin);
-      for (const member of members.slice(0, 3)) await setBond(fixture, member, 10_000n);
+      for (const member of members.slice(0, 2)) await setBond(fixture, member, 10_000n);
       for (const [index, absence, leave, bond] of [
-        [0, ABSENCE.jailed, () => registry.jail(members[0]!.address), 10_000n],
-        [1, ABSENCE.revoked, () => registry.connect(members[1]!.account).revoke(), 10_000n],
-        [2, ABSENCE.missed, () => registry.jailMissing(members[2]!.address), 9_999n],
+        [0, ABSENCE.revoked, () => registry.connect(members[0]!.account).revoke(), 10_000n],
+        [1, ABSENCE.missed, () => registry.jailMissing(members[1]!.address), 9_999n],
       ] as const) {
         const { address, key, position } = members[index]!;
         await expect(leave()).to.emit(registry, "StatusSet").withArgs(address, STATUS.inactive, absence);

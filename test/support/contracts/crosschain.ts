@@ -25,7 +25,7 @@ import {
 } from "../../../protocol/crosschain/header";
 import type { Delivery } from "../../../protocol/crosschain/delivery";
 import { quorumProof, sortSigners, type QuorumProof } from "../../../protocol/crosschain/quorum";
-import type { AccessManager, BurstSenderMock, Gateway, ReceiverMock } from "../../../typechain-types";
+import type { AccessManager, BurstSenderMock, Gateway, ReceiverMock, RegistryMock } from "../../../typechain-types";
 import { signCompact } from "../signCompact";
 import { namedWallet } from "../namedWallet";
 
@@ -235,15 +235,25 @@ export async function deployGateway(signers = 4): Promise<GatewayFixture> {
   return deployGatewayFrom(deployer!, signers);
 }
 
-/** Like {@link deployGateway}, on the chain of `deployer`. */
-export async function deployGatewayFrom(deployer: Signer, signers = 4): Promise<GatewayFixture> {
+/**
+ * Like {@link deployGateway}, on the chain of `deployer`.
+ * @param isHome If true, epoch 1 comes from a `RegistryMock`. A rollup then accepts the signers' certificates, and the
+ * gateway accepts no signed rotations.
+ */
+export async function deployGatewayFrom(deployer: Signer, signers = 4, isHome = false): Promise<GatewayFixture> {
   const provider = deployer.provider!;
   const manager = await deploy<AccessManager>("AccessManager", [await deployer.getAddress()], deployer);
   const wallets = signerWallets(signers);
   const now = BigInt((await provider.getBlock("latest"))!.timestamp);
-  const genesis = { epoch: 1n, validUntil: now + 6n * DAY, signers: wallets.map((wallet) => wallet.address) };
+  const first = { epoch: 1n, validUntil: now + 6n * DAY, signers: wallets.map((wallet) => wallet.address) };
+  const genesis = isHome ? { epoch: 0n, validUntil: 0n, signers: [] } : first;
   const parameters = [await manager.getAddress(), MIN_SIGNERS, ROTATION_DELAY, OVERLAP, genesis] as const;
   const gateway = await deploy<Gateway>("Gateway", parameters, deployer);
+  if (isHome) {
+    const registry = await deploy<RegistryMock>("RegistryMock", [], deployer);
+    await (await gateway.setRegistry(registry)).wait();
+    await (await registry.publish(gateway, first)).wait();
+  }
   await (await gateway.addLane(REMOTE_CHAIN, REMOTE_GATEWAY, LIMITS)).wait();
   const target = { chainId: (await provider.getNetwork()).chainId, gateway: await gateway.getAddress() };
   return { manager, gateway, wallets, remote: new RemoteChain(target), target };

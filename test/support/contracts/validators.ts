@@ -62,7 +62,7 @@ export const STATUS = {
   slashed: 6n,
 } as const;
 /** `Absence` in the contract's order. */
-export const ABSENCE = { none: 0n, revoked: 1n, missed: 2n, jailed: 3n } as const;
+export const ABSENCE = { none: 0n, revoked: 1n, missed: 2n } as const;
 /** `Offence` in the contract's order. */
 export const OFFENCE = {
   messages: 0n,

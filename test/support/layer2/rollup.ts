@@ -188,7 +188,7 @@ export async function deployRollupFrom(
 ): Promise<RollupFixture> {
   const [admin, sequencer, other, prover, stranger] = accounts as [Signer, Signer, Signer, Signer, Signer];
   const provider = admin.provider!;
-  const { manager, gateway, wallets } = home ?? (await deployGatewayFrom(admin));
+  const { manager, gateway, wallets } = home ?? (await deployGatewayFrom(admin, 4, true));
   const verifier = await deployVerifier(admin);
   const calldataSegments = await deploy<CalldataSegments>("CalldataSegments", [], admin);
   const blobSegments = await deploy<BlobSegments>("BlobSegments", [], admin);

@@ -85,7 +85,10 @@ export async function startIndexerScene() {
     await mined(chain.gateway.addLane(other.chainId, other.gateway, { ...LIMITS, headerInterval: 1 }));
     await mined(chain.token.link(other.chainId, other.token, INBOUND));
   }
-  const layer2 = new Layer2(await deployRollupFrom(home.accounts, undefined, undefined, home));
+  // Tests rotate the indexed gateways by signatures, which a gateway with a registry rejects. The rollup needs a registry
+  // to accept certificates, so it has a gateway of its own with the same signers.
+  const { gateway } = await deployGatewayFrom(home.admin, home.wallets.length, true);
+  const layer2 = new Layer2(await deployRollupFrom(home.accounts, undefined, undefined, { ...home, gateway }));
   const voted = await BscEndpoint.before(home.node.url, {
     ...BSC_TESTNET_RULES,
     epochLength: EPOCH_LENGTH,

@@ -9,6 +9,8 @@ import { networkSettings } from "../../../deploy/networkFile";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { liveParameters } from "../../../deploy/parameters";
 import type { Environment } from "../../../deploy/parameters/environment";
+import type { CouncilAccessManager, Gateway } from "../../../typechain-types";
+import { LIMITS, deploy as deployContract } from "../contracts/crosschain";
 import { namedWallet } from "../namedWallet";
 import { loadSharedFixture } from "../sharedFixture";
 import { temporaryFolder } from "../temporaryFolder";
@@ -80,6 +82,29 @@ export async function deployMainnet(overrides: Environment = {}): Promise<Mainne
 /** Restores the deployment without overrides, which files share. This undoes what the test has done on the chain. */
 export function loadMainnet(): Promise<Mainnet> {
   return loadSharedFixture(deployMainnet);
+}
+
+/**
+ * Adds a remote chain's gateway and access manager to the test chain, and returns the deployment with those in place of
+ * the home chain's. The gateway has the home gateway's settings, roles for recovery and current epoch, but no registry.
+ */
+export async function withRemoteGateway({ deployment, multisig }: Mainnet): Promise<Deployment> {
+  const home = deployment.gateway;
+  const [deployer] = await ethers.getSigners();
+  const accessManager = await deployContract<CouncilAccessManager>("CouncilAccessManager", [deployer]);
+  const epoch = await home.currentEpoch();
+  const genesis = { epoch, validUntil: await home.epochValidUntil(epoch), signers: [...(await home.signersOf(epoch))] };
+  const settings = [await home.MIN_SIGNERS(), await home.ROTATION_DELAY(), await home.OVERLAP()];
+  const gateway = await deployContract<Gateway>("Gateway", [accessManager, ...settings, genesis]);
+  await gateway.addLane(REMOTE_CHAIN, REMOTE_GATEWAY, LIMITS);
+  for (const name of ["restoreEpoch", "raiseFloor"] as const) {
+    const { selector } = gateway.interface.getFunction(name);
+    const role = await deployment.accessManager.getTargetFunctionRole(home, selector);
+    const { executionDelay } = await deployment.accessManager.hasRole(role, multisig);
+    await accessManager.setTargetFunctionRole(gateway, [selector], role);
+    await accessManager.grantRole(role, multisig, executionDelay);
+  }
+  return { ...deployment, accessManager, gateway };
 }
 
 /** Schedules calls as `caller`, waits until the last of them is ready, and executes them in order. */

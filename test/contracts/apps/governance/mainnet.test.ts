@@ -70,11 +70,14 @@ describe("Attacks on the governor, with the mainnet values", () => {
     );
   });
 
-  it("the guardian cannot take a validator's votes by jailing it", async () => {
-    const { deployment, governor, guardian, validator, proposing } = await loadFixture(staked);
+  it("a validator keeps its votes if it is jailed", async () => {
+    const { deployment, governor, validator, proposing } = await loadFixture(staked);
+    const registry = deployment.validatorRegistry!;
     const proposal = await proposing(validator);
     await proposal.open();
-    await deployment.validatorRegistry!.connect(guardian).jail(validator);
+    await setBalance(await registry.liveness(), parseEther("1"));
+    const liveness = await ethers.getImpersonatedSigner(await registry.liveness());
+    await registry.connect(liveness).jailMissing(validator);
     await proposal.vote({ signer: validator }, FOR);
     expect(await governor.proposalVotes(proposal.id)).to.deep.equal([0, millions(10), 0]);
   });

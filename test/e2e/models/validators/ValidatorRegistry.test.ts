@@ -149,28 +149,28 @@ class Model {
     return free > dutyUntil ? free : dutyUntil;
   }
 
-  inactiveFor(...absences: bigint[]): ModelOperator[] {
-    return this.with(STATUS.inactive).filter(({ absence }) => absences.includes(absence));
+  /** The number of members and jailed operators. */
+  get operatorCount(): number {
+    const jailed = this.with(STATUS.inactive).filter(({ absence }) => absence === ABSENCE.missed);
+    return this.members.length + jailed.length;
   }
 
   get electorate(): number {
-    const { length } = this.members;
-    if (length + this.inactiveFor(ABSENCE.revoked).length < 4) return 4;
-    return Math.max(4, length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length);
+    return Math.max(4, this.operatorCount);
   }
 
   joinsWithoutVote({ genesis }: ModelOperator, time: bigint): boolean {
-    const launching = this.epochs.length === 0 || time < this.epochs[0]!.at + GENESIS;
-    return genesis && (launching || this.with(STATUS.active, STATUS.standby, STATUS.inactive).length < 4);
+    return genesis && (this.epochs.length === 0 || time < this.epochs[0]!.at + GENESIS);
+  }
+
+  /** True if `epoch` was published and contains no key of a slashed operator. It must be one of the last two. */
+  isAccountable(epoch: number): boolean {
+    const signers = this.epochs[epoch - 1]?.signers;
+    const slashedKeys = this.with(STATUS.slashed).flatMap(({ keys }) => keys);
+    return signers !== undefined && !slashedKeys.some(({ address }) => signers.includes(address));
   }
 
   get publishableFrom(): bigint {
-    const [jailed] = this.inactiveFor(ABSENCE.jailed);
-    const noticeEnd = jailed === undefined ? 0n : jailed.since + INTERVAL;
-    return noticeEnd > this.intervalEnd ? noticeEnd : this.intervalEnd;
-  }
-
-  get intervalEnd(): bigint {
     const latest = this.epochs.at(-1);
     if (latest === undefined || this.slashedOf(this.epochs.length) > 0) return 0n;
     return latest.at + (this.changed ? INTERVAL : RENEW_AFTER);
@@ -204,7 +204,7 @@ describe("ValidatorRegistry against a model", () => {
     const deployModelled = (): Promise<RegistryFixture> =>
       deployRegistry({ genesis, others: OPERATORS - genesis, minSigners: MIN_SIGNERS });
 
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13, VAL-14]`, async () => {
+    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13, VAL-14, VAL-16]`, async () => {
       const { registry, gateway, nodes, delegation, admin, backer, members, others } =
         await loadFixture(deployModelled);
       const bonds = delegation.connect(backer);
@@ -219,7 +219,6 @@ describe("ValidatorRegistry against a model", () => {
         return meant.length > 0 && random(10) > 0 ? pick(meant) : pick(model.operators);
       };
       let keys = 0;
-      let jailableFrom = 0n;
       let ending = false;
 
       /** Must succeed, or fail with exactly the named error. */
@@ -278,11 +277,16 @@ describe("ValidatorRegistry against a model", () => {
           const candidate = candidates.length > 0 && random(10) > 0 ? candidates[0]! : aim(STATUS.candidate);
           const next = (await now()) + 1n;
           await at(next);
-          const enough = 2 * model.votes(candidate) > model.electorate || model.joinsWithoutVote(candidate, next);
+          const votes = model.votes(candidate);
+          const isRecovery = random(4) === 0;
+          const enough = isRecovery
+            ? 3 * votes > model.operatorCount || model.operatorCount === 0
+            : 2 * votes > model.electorate || model.joinsWithoutVote(candidate, next);
           const few = enough ? undefined : "TooFewVotes";
           const expired = next >= candidate.expiresAt ? "ProposalExpired" : few;
           const error = candidate.status === STATUS.candidate ? expired : "NotACandidate";
-          if (!(await attempt(() => registry.admit(candidate.member.address), error))) return false;
+          const admit = isRecovery ? registry.admitByRecovery : registry.admit;
+          if (!(await attempt(() => admit(candidate.member.address), error))) return false;
           model.enter(candidate);
           return true;
         },
@@ -326,23 +330,19 @@ describe("ValidatorRegistry against a model", () => {
           const operator = aim(STATUS.active, STATUS.standby);
           const next = (await now()) + 1n;
           await at(next);
-          const by = random(3);
+          const isJailed = random(2) === 0;
           const { address } = operator.member;
-          const candidate = by === 0 && operator.status === STATUS.candidate;
-          const again = by === 2 && operator.status === STATUS.inactive;
-          let error = candidate || again || model.members.includes(operator) ? undefined : "NotAMember";
-          if (by === 1 && model.inactiveFor(ABSENCE.jailed).length > 0) error = "AnotherOperatorJailed";
-          if (by === 1 && model.members.length <= MIN_SIGNERS) error = "TooFewOperators";
-          if (by === 1 && next < jailableFrom) error = "JailTooEarly";
-          const sent = [() => as(operator).revoke(), () => registry.jail(address), () => registry.jailMissing(address)];
-          if (!(await attempt(sent[by]!, error))) return false;
+          const candidate = !isJailed && operator.status === STATUS.candidate;
+          const again = isJailed && operator.status === STATUS.inactive;
+          const error = candidate || again || model.members.includes(operator) ? undefined : "NotAMember";
+          const send = () => (isJailed ? registry.jailMissing(address) : as(operator).revoke());
+          if (!(await attempt(send, error))) return false;
           if (!again) {
             model.leave(operator, candidate ? STATUS.closed : STATUS.inactive);
             operator.since = next;
-            operator.absence = [ABSENCE.revoked, ABSENCE.jailed, ABSENCE.missed][by]!;
+            operator.absence = isJailed ? ABSENCE.missed : ABSENCE.revoked;
           }
-          if (by === 1) jailableFrom = next + 86_400n;
-          if (by === 2) devalue(operator, MISSED_BPS);
+          if (isJailed) devalue(operator, MISSED_BPS);
           return true;
         },
         unjail: async () => {
@@ -352,8 +352,6 @@ describe("ValidatorRegistry against a model", () => {
           const late = next >= operator.since + RETURN ? "ReturnTooLate" : undefined;
           const error = operator.status === STATUS.inactive ? late : "WrongOperatorStatus";
           if (!(await attempt(() => as(operator).unjail(), error))) return false;
-          const weakest = model.activeSet.length === MAX_ACTIVE_VALIDATORS ? model.weakest : undefined;
-          if (weakest !== undefined && bondOf(operator) > bondOf(weakest)) weakest.status = STATUS.standby;
           model.enter(operator);
           return true;
         },
@@ -430,11 +428,15 @@ describe("ValidatorRegistry against a model", () => {
         const { address, position } = operator.member;
         expect(await registry.activeSigners(), where).to.deep.equal(model.signers);
         expect((await registry.operatorOf(address)).status, where).to.equal(operator.status);
+        const latest = model.epochs.length;
+        const previous = Math.max(0, latest - 1);
         const { settledAt, averageBond, principal, ...found } = await readValues(reader, {
           members: [registry, "members"],
           electorate: [registry, "electorate"],
           publishableFrom: [registry, "publishableFrom"],
           latestEpoch: [registry, "latestEpoch"],
+          isLatestAccountable: [registry, "isAccountable", latest],
+          isPreviousAccountable: [registry, "isAccountable", previous],
           closableAt: [registry, "closableAt", address],
           presentVotes: [registry, "presentVotes", address],
           principal: [nodes, "principalOf", position],
@@ -452,6 +454,9 @@ describe("ValidatorRegistry against a model", () => {
             electorate: BigInt(model.electorate),
             publishableFrom: model.publishableFrom,
             latestEpoch: BigInt(model.epochs.length),
+            // VAL-16.
+            isLatestAccountable: model.isAccountable(latest),
+            isPreviousAccountable: model.isAccountable(previous),
             // VAL-5 to VAL-7.
             closableAt: operator.status === STATUS.inactive ? model.closableAt(operator) : 0n,
             presentVotes: BigInt(model.votes(operator)),
