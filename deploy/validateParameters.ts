@@ -129,6 +129,6 @@ function noSpareOperator(count: number): string {
   return (
     `GENESIS_OPERATORS lists only ${count} accounts, the minimum size of the signer set. If one leaves, or is jailed ` +
     "or slashed, no new epoch can be published, and all lanes stop 7 days after the last one. Nobody can " +
-    "replace it until core nodes open to everyone (CORE_OPENS_AT). Add spare accounts, which can register later."
+    "replace it until core nodes open to everyone (CORE_OPENS_AT). Add spare accounts, which the others can admit later."
   );
 }
