@@ -435,8 +435,8 @@ describe("ValidatorRegistry against a model", () => {
           electorate: [registry, "electorate"],
           publishableFrom: [registry, "publishableFrom"],
           latestEpoch: [registry, "latestEpoch"],
-          isLatestAccountable: [registry, "isAccountable", latest],
-          isPreviousAccountable: [registry, "isAccountable", previous],
+          isLatestAccountable: [registry, "isAccountable", BigInt(latest)],
+          isPreviousAccountable: [registry, "isAccountable", BigInt(previous)],
           closableAt: [registry, "closableAt", address],
           presentVotes: [registry, "presentVotes", address],
           principal: [nodes, "principalOf", position],
@@ -455,8 +455,8 @@ describe("ValidatorRegistry against a model", () => {
             publishableFrom: model.publishableFrom,
             latestEpoch: BigInt(model.epochs.length),
             // VAL-16.
-            isLatestAccountable: model.isAccountable(latest),
-            isPreviousAccountable: model.isAccountable(previous),
+            isLatestAccountable: BigInt(model.isAccountable(latest)),
+            isPreviousAccountable: BigInt(model.isAccountable(previous)),
             // VAL-5 to VAL-7.
             closableAt: operator.status === STATUS.inactive ? model.closableAt(operator) : 0n,
             presentVotes: BigInt(model.votes(operator)),
