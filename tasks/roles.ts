@@ -1,5 +1,8 @@
 import { task } from "hardhat/config";
+import { connectContracts } from "../deploy/deploymentFile/deployedContracts";
 import { readRoleTable, type RoleRow, type RoleTable } from "../deploy/roles/roleTable";
+import { readSuspensions, type Suspension } from "../deploy/roles/suspensions";
+import { formatTime } from "./explain";
 import { networkParameters } from "./networkParameters";
 import { TaskError } from "./taskError";
 import { acceptWithoutLogs, withExplainedErrors, openSession } from "./session";
@@ -18,7 +21,7 @@ withLogParam(
   ),
 )
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
-  .setAction(async (args: LogArgs, hre): Promise<RoleTable> => {
+  .setAction(async (args: LogArgs, hre): Promise<RoleTable & { readonly suspensions: readonly Suspension[] }> => {
     const session = await openSession(hre, args);
     const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
     const { provider, artifacts, say } = session;
@@ -26,6 +29,9 @@ withLogParam(
       readRoleTable({ provider, artifacts, parameters, deploymentFile }),
     );
     const { rows, complete } = table;
+    const { accessManager } = await connectContracts(deploymentFile, provider, artifacts);
+    const members = rows.map(({ account }) => account).filter((account) => account !== "");
+    const suspensions = await withExplainedErrors(session, () => readSuspensions(accessManager, provider, members));
 
     const width = (key: keyof typeof HEAD): number => Math.max(...[HEAD, ...rows].map((row) => row[key].length));
     const widths = { role: width("role"), ability: width("ability"), member: width("member") };
@@ -34,6 +40,8 @@ withLogParam(
       `${row.member.padEnd(widths.member)} ${row.delay}`;
     say(line("", HEAD).trimEnd());
     for (const row of rows) say(line(MARKS[row.verdict], row).trimEnd());
+    for (const { account, until } of suspensions)
+      say(`SUSPENDED: the security council has stopped ${account} from scheduling calls until ${formatTime(until)}`);
     await session.said();
 
     const different = rows.filter(({ verdict }) => verdict !== "same");
@@ -47,5 +55,5 @@ withLogParam(
     if (!complete) acceptWithoutLogs(session, args, "role members that are not listed in deploy/roles/roles.ts");
     say(`All ${rows.length} role assignments match deploy/roles/roles.ts`);
     await session.said();
-    return table;
+    return { ...table, suspensions };
   });

@@ -7,6 +7,7 @@ import { SECURITY_COUNCIL, memberChanges } from "../roles/adminTxs";
 import { grantsOf } from "../roles/grants";
 import { expectedMembers } from "../roles/members";
 import { MANAGER_FUNCTIONS, ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
+import { readSuspensions } from "../roles/suspensions";
 
 const NO_MEMBER = "no member";
 
@@ -52,12 +53,26 @@ export async function managerFindings({ accessManager: manager }: DeployedContra
   return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
 }
 
-/** Compares the security council with the parameters, and shows when its term ends. */
-export async function verifyCouncil({ accessManager: manager, parameters }: Deployment): Promise<readonly Finding[]> {
-  const [council, expiresAt] = [await manager.council(), await manager.councilExpiresAt()];
-  const end = new Date(Number(expiresAt) * 1_000).toISOString();
+/**
+ * Compares the security council with the parameters, and shows when its term ends and which role members it has
+ * suspended.
+ */
+export async function verifyCouncil(deployment: Deployment, provider: Provider): Promise<readonly Finding[]> {
+  const { accessManager: manager, parameters, deploymentFile } = deployment;
+  const council = await manager.council();
+  const end = isoTime(await manager.councilExpiresAt());
   const term = (await manager.isActiveCouncil(council)) ? `ends at ${end}` : `ENDED at ${end}`;
-  return [finding(SECURITY_COUNCIL, parameters.council, council), shown(`${SECURITY_COUNCIL} term`, term)];
+  const members = [parameters.multisig, ...memberChanges(deploymentFile).map(({ account }) => account)];
+  const suspensions = await readSuspensions(manager, provider, members);
+  return [
+    finding(SECURITY_COUNCIL, parameters.council, council),
+    shown(`${SECURITY_COUNCIL} term`, term),
+    ...suspensions.map(({ account, until }) => shown(`scheduling by ${account}`, `SUSPENDED until ${isoTime(until)}`)),
+  ];
+}
+
+function isoTime(seconds: bigint): string {
+  return new Date(Number(seconds) * 1_000).toISOString();
 }
 
 /** Compares the members of each role with the parameters, and searches the logs for unexpected members. */

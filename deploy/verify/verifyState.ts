@@ -57,7 +57,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyPledges(deployment),
     verifyFunctions(deployment, artifacts),
     managerFindings(deployment),
-    verifyCouncil(deployment),
+    verifyCouncil(deployment, provider),
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(deploymentFile, provider, artifacts),

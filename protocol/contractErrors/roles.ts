@@ -15,6 +15,10 @@ export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagerNotScheduled: ["the call is not scheduled", "schedule the call first"],
   AccessManagerExpired: ["the scheduled call has expired", "schedule the call again"],
   NotActiveCouncil: ["the account is not the security council, or its term has ended", "use the council's account"],
+  AccountSuspended: [
+    "the security council has suspended the account from scheduling calls",
+    "wait until the suspension ends, or ask the council to lift it",
+  ],
   NeverGuardian: ["the account has never been a guardian", "check the guardian's address"],
   NoGuardianToReplace: ["the security council has not revoked a guardian", "ask ADMIN to grant the roles instead"],
   ScheduledCallTooLarge: ["the call is too large to be scheduled", "split it into smaller calls"],

@@ -247,8 +247,8 @@ export class GovernanceClient {
    *
    * - `queue`: anyone can send it once the proposal has `succeeded`.
    * - `execute`: anyone can send it once the proposal is `queued` and its `eta` has passed.
-   * - `cancel`: the proposer can send it while the proposal is `pending`, and a guardian until it is executed. So can
-   *   anyone else while the proposer is below the threshold.
+   * - `cancel`: the proposer can send it while the proposal is `pending`, and a guardian or the security council until
+   *   it is executed. So can anyone else while the proposer is below the threshold.
    */
   prepareStep(
     step: "queue" | "execute" | "cancel",

@@ -158,6 +158,7 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
   const readyAt = await scheduleOf(manager, operation);
   const now = await session.time();
   const step = await nextStep(manager, member, call, { readyAt, now });
+  if (step.name === "schedule") await requireNotSuspended(wanted, now);
   await requireLater(session, wanted);
   if (signer?.address !== member.account) return print(context, wanted, step);
   const expiresAt = async (from: bigint): Promise<bigint> => from + (await manager.expiration());
@@ -175,6 +176,16 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
   const until = await expiresAt(scheduled);
   session.say(`  run this again ${between(scheduled, until)}, to execute it`);
   return { outcome: "scheduled", readyAt: scheduled, expiresAt: until };
+}
+
+/** Throws if the role member is suspended. A call for a Safe's batch file is not simulated, so this is checked here. */
+async function requireNotSuspended({ manager, what, member }: Wanted, now: bigint): Promise<void> {
+  const until = await manager.suspendedUntil(member.account);
+  if (until <= now) return;
+  throw new TaskError(
+    `${what}: the security council has suspended ${member.account}, which cannot schedule calls until ` +
+      `${formatTime(until)}. The council can end the suspension earlier with council:lift-suspension.`,
+  );
 }
 
 async function nextStep(

@@ -12,25 +12,58 @@ import type { Manager } from "./roleMember";
 /** Whether the task sent the council's transaction, or printed it for the council to send. */
 export type CouncilOutcome = "executed" | "printed";
 
+type AccountArgs = SafeArgs & { readonly account?: string };
+
+const PROPOSALS_STAY =
+  "This cancels only calls that are scheduled in the access manager. A governance proposal without any, such as a " +
+  "grant, stays queued. Cancel it with govern:cancel.";
+
 withSafeParam(task("council:cancel-all", "Cancels every call that an account has scheduled. For the security council"))
   .addOptionalParam("by", "The account that scheduled the calls. Defaults to the multisig")
   .setAction(async (args: SafeArgs & { readonly by?: string }, hre): Promise<CouncilOutcome> => {
     const session = await openSession(hre, args);
     const { accessManager: manager, deploymentFile } = await openDeployment(session);
     const by = await session.account("by", args.by ?? deploymentFile.roleMembers?.multisig ?? "");
-    if (args.by !== undefined) {
-      session.say(
-        "This cancels only calls that are scheduled in the access manager. A governance proposal without any, " +
-          "such as a grant, stays queued. The guardian can cancel it.",
-      );
-    }
+    if (args.by !== undefined) session.say(PROPOSALS_STAY);
     const data = manager.interface.encodeFunctionData("cancelAll", [by]);
     return actAsCouncil(session, args, manager, { what: `Cancel every call that ${by} has scheduled`, data });
   });
 
+withSafeParam(
+  task(
+    "council:suspend",
+    "Cancels an account's scheduled calls, and stops it from scheduling more for 90 days. Run it again to renew the " +
+      "suspension. For the security council",
+  ),
+)
+  .addOptionalParam("account", "The account to suspend. Defaults to the multisig")
+  .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
+    const session = await openSession(hre, args);
+    const { accessManager: manager, deploymentFile } = await openDeployment(session);
+    const account = await session.account("account", args.account ?? deploymentFile.roleMembers?.multisig ?? "");
+    if (args.account !== undefined) session.say(PROPOSALS_STAY);
+    const what = `Suspend ${account} for 90 days, or until the council's term ends if that is sooner`;
+    const data = manager.interface.encodeFunctionData("suspend", [account]);
+    return actAsCouncil(session, args, manager, { what, data });
+  });
+
+withSafeParam(
+  task("council:lift-suspension", "Lets a suspended account schedule calls again. For the security council"),
+)
+  .addOptionalParam("account", "The suspended account. Defaults to the multisig")
+  .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
+    const session = await openSession(hre, args);
+    const { accessManager: manager, deploymentFile } = await openDeployment(session);
+    const account = await session.account("account", args.account ?? deploymentFile.roleMembers?.multisig ?? "");
+    if ((await manager.suspendedUntil(account)) <= (await session.time()))
+      throw new TaskError(`${account} is not suspended. Run \`roles\` to list the suspended role members.`);
+    const data = manager.interface.encodeFunctionData("liftSuspension", [account]);
+    return actAsCouncil(session, args, manager, { what: `Lift the suspension of ${account}`, data });
+  });
+
 withSafeParam(task("council:revoke-guardian", "Revokes a guardian's roles immediately. For the security council"))
   .addOptionalParam("account", "The guardian. Defaults to the one that the deployment appointed")
-  .setAction(async (args: SafeArgs & { readonly account?: string }, hre): Promise<CouncilOutcome> => {
+  .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
     const session = await openSession(hre, args);
     const { accessManager: manager, deploymentFile } = await openDeployment(session);
     const account = await session.account("account", args.account ?? deploymentFile.roleMembers?.guardian ?? "");

@@ -80,6 +80,22 @@ describe("Administration with the mainnet values", () => {
         );
       }
     });
+
+    it("can schedule nothing while the council renews its suspension, and can 90 days after the last renewal [DEPLOY-11]", async () => {
+      const { deployment, multisig, council } = await loadMainnet();
+      const manager = deployment.accessManager;
+      const grant = manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, multisig.address, 0]);
+      const schedule = () => manager.connect(multisig).schedule(manager, grant, 0);
+      await schedule();
+      for (let renewal = 0; renewal < 2; renewal++) {
+        await manager.connect(council).suspend(multisig);
+        expect(await manager.getSchedule(await manager.hashOperation(multisig, manager, grant))).to.equal(0);
+        await time.increase(89 * DAY);
+        await expect(schedule()).to.be.revertedWithCustomError(manager, "AccountSuspended");
+      }
+      await time.increase(DAY);
+      await expect(schedule()).to.emit(manager, "OperationScheduled");
+    });
   });
 
   describe("a stolen guardian key", () => {
@@ -115,6 +131,32 @@ describe("Administration with the mainnet values", () => {
   });
 
   describe("a stolen council", () => {
+    it("cannot stop the guardian or the registry from pausing if it suspends them [DEPLOY-11]", async () => {
+      const { deployment, guardian, council } = await loadMainnet();
+      const { accessManager: manager, gateway, validatorRegistry } = deployment;
+      await manager.connect(council).suspend(guardian);
+      await manager.connect(council).suspend(validatorRegistry!);
+      const pauseAll = gateway.interface.getFunction("pauseAll").selector;
+      expect(await manager.canCall(validatorRegistry!, gateway, pauseAll)).to.deep.equal([true, 0]);
+      await gateway.connect(guardian).pauseLane(REMOTE_CHAIN);
+      expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
+    });
+
+    it("cannot keep the multisig suspended after its term, or under the next council [DEPLOY-11]", async () => {
+      const scene = await loadMainnet();
+      const { deployment, multisig, council } = scene;
+      const manager = deployment.accessManager;
+      const termEnd = await manager.councilExpiresAt();
+      await time.increaseTo(termEnd - 10n);
+      await manager.connect(council).suspend(multisig);
+      await time.increaseTo(termEnd);
+
+      const successor = await fundedAccount("new council");
+      const appoint = manager.interface.encodeFunctionData("appointCouncil", [successor.address]);
+      await executeDelayed(scene, multisig, [manager, appoint]);
+      await expect(manager.connect(multisig).schedule(manager, appoint, 0)).to.emit(manager, "OperationScheduled");
+    });
+
     it("cannot switch off the registry's automatic pause, and blocks ADMIN for at most 730 days [DEPLOY-8]", async () => {
       const scene = await loadMainnet();
       const { deployment, multisig, guardian, council, start } = scene;

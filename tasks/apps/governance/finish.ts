@@ -14,8 +14,8 @@ const STEPS = {
     "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
     "executed, only imports it",
   cancel:
-    "Cancels a proposal. The proposer can cancel before voting starts, the guardian until execution, and anyone " +
-    "while the proposer is below the threshold",
+    "Cancels a proposal. The proposer can cancel before voting starts, the guardian and the security council " +
+    "until execution, and anyone while the proposer is below the threshold",
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {

@@ -8,6 +8,7 @@ const RECOVERY_ROLE = 5n;
 const DAY = 86_400;
 const DELAY = 16 * DAY;
 const TERM = 730 * DAY;
+const SUSPENSION = 90 * DAY;
 
 async function fixture() {
   const [deployer, admin, council, guardian, treasurer, registry, stranger] = await ethers.getSigners();
@@ -145,6 +146,102 @@ describe("CouncilAccessManager", () => {
           .to.be.revertedWithCustomError(manager, "NotActiveCouncil")
           .withArgs(account);
       }
+    });
+  });
+
+  describe("suspend", () => {
+    it("reverts with NotActiveCouncil for any account but the council", async () => {
+      const { manager, admin, guardian, treasurer } = await loadFixture(fixture);
+      for (const account of [admin, guardian, treasurer]) {
+        await expect(manager.connect(account).suspend(treasurer))
+          .to.be.revertedWithCustomError(manager, "NotActiveCouncil")
+          .withArgs(account);
+      }
+    });
+
+    it("cancels the account's earlier calls, and does not affect other accounts [DEPLOY-11]", async () => {
+      const { manager, vault, admin, treasurer, council, grant, approve } = await loadFixture(fixture);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      await time.increase(DELAY);
+      await expect(manager.connect(council).suspend(admin)).to.emit(manager, "AllOperationsCanceled").withArgs(admin);
+      await expect(manager.connect(admin).execute(manager, grant)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerNotScheduled",
+      );
+      expect(await manager.suspendedUntil(treasurer)).to.equal(0);
+      await expect(manager.connect(treasurer).schedule(vault, approve, 0)).to.emit(manager, "OperationScheduled");
+    });
+
+    it("makes schedule revert with AccountSuspended for exactly 90 days [DEPLOY-11]", async () => {
+      const { manager, admin, council, grant } = await loadFixture(fixture);
+      const suspension = await manager.connect(council).suspend(admin);
+      const until = (await time.latest()) + SUSPENSION;
+      await expect(suspension).to.emit(manager, "SuspensionSet").withArgs(admin, until);
+      expect(await manager.suspendedUntil(admin)).to.equal(until);
+      const schedule = manager.interface.encodeFunctionData("schedule", [await manager.getAddress(), grant, 0]);
+      await expect(manager.connect(admin).multicall([schedule])).to.be.revertedWithCustomError(
+        manager,
+        "AccountSuspended",
+      );
+
+      await time.setNextBlockTimestamp(until - 1);
+      await expect(manager.connect(admin).schedule(manager, grant, 0))
+        .to.be.revertedWithCustomError(manager, "AccountSuspended")
+        .withArgs(admin, until);
+      await time.setNextBlockTimestamp(until);
+      await expect(manager.connect(admin).schedule(manager, grant, 0)).to.emit(manager, "OperationScheduled");
+    });
+
+    it("lasts for 90 days from its renewal if the council renews it", async () => {
+      const { manager, admin, council, grant } = await loadFixture(fixture);
+      await manager.connect(council).suspend(admin);
+      await time.increase(SUSPENSION - DAY);
+      await manager.connect(council).suspend(admin);
+      const until = (await time.latest()) + SUSPENSION;
+      await time.increase(2 * DAY);
+      await expect(manager.connect(admin).schedule(manager, grant, 0))
+        .to.be.revertedWithCustomError(manager, "AccountSuspended")
+        .withArgs(admin, until);
+    });
+
+    it("ends with the council's term if less than 90 days of it are left [DEPLOY-11]", async () => {
+      const { manager, admin, council, appointedAt, grant } = await loadFixture(fixture);
+      await time.increaseTo(appointedAt + TERM - DAY);
+      await manager.connect(council).suspend(admin);
+      expect(await manager.suspendedUntil(admin)).to.equal(appointedAt + TERM);
+      await time.setNextBlockTimestamp(appointedAt + TERM);
+      await expect(manager.connect(admin).schedule(manager, grant, 0)).to.emit(manager, "OperationScheduled");
+      await expect(manager.connect(council).suspend(admin)).to.be.revertedWithCustomError(manager, "NotActiveCouncil");
+    });
+
+    it("ends if ADMIN appoints a council, even the same one [DEPLOY-11]", async () => {
+      const { manager, vault, admin, treasurer, council, approve } = await loadFixture(fixture);
+      const appoint = manager.interface.encodeFunctionData("appointCouncil", [council.address]);
+      await manager.connect(council).suspend(treasurer);
+      await manager.connect(admin).schedule(manager, appoint, 0);
+      await time.increase(DELAY);
+      await manager.connect(admin).execute(manager, appoint);
+      expect(await manager.suspendedUntil(treasurer)).to.equal(0);
+      await expect(manager.connect(treasurer).schedule(vault, approve, 0)).to.emit(manager, "OperationScheduled");
+    });
+  });
+
+  describe("liftSuspension", () => {
+    it("reverts with NotActiveCouncil if the suspended account calls it", async () => {
+      const { manager, admin, council } = await loadFixture(fixture);
+      await manager.connect(council).suspend(admin);
+      await expect(manager.connect(admin).liftSuspension(admin))
+        .to.be.revertedWithCustomError(manager, "NotActiveCouncil")
+        .withArgs(admin);
+    });
+
+    it("lets the account schedule again, and does not restore its cancelled calls [DEPLOY-11]", async () => {
+      const { manager, admin, council, grant } = await loadFixture(fixture);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      await manager.connect(council).suspend(admin);
+      await expect(manager.connect(council).liftSuspension(admin)).to.emit(manager, "SuspensionSet").withArgs(admin, 0);
+      expect(await manager.getSchedule(await manager.hashOperation(admin, manager, grant))).to.equal(0);
+      await expect(manager.connect(admin).schedule(manager, grant, 0)).to.emit(manager, "OperationScheduled");
     });
   });
 

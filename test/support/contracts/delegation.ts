@@ -57,7 +57,7 @@ export async function deployDelegation(maxYearlyBps = UNCAPPED_BPS): Promise<Del
   ];
   const validators = accounts.slice(6, 10);
   const delegators = accounts.slice(10, 16);
-  const manager = await deploy<AccessManager>("AccessManager", [admin.address]);
+  const manager = await deploy<AccessManager>("CouncilAccessManager", [admin.address]);
   const share = cos(200_000_000);
   const token = await deploy<COSToken>("COSToken", [
     [0, 1, 2, 3, 4].map(() => ({ vault: vault.address, amount: share })),

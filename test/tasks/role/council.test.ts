@@ -1,7 +1,10 @@
 import { dirname, join } from "node:path";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { ethers } from "hardhat";
 import { GUARDIAN_ROLE } from "../../../deploy/roles/roles";
+import type { Suspension } from "../../../deploy/roles/suspensions";
+import { verifyCouncil } from "../../../deploy/verify/verifyRoles";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
 import type { PendingCall } from "../../../tasks/role/pending";
 import { homeParameters, parts } from "../../support/scenes/deployment";
@@ -34,6 +37,36 @@ describe("the security council's tasks", () => {
     expect(await run(file, "council:cancel-all", { safe: batch })).to.equal("printed");
     await executeBatch(deployer, batch);
     expect(await pending(file)).to.deep.equal([]);
+  });
+
+  it("suspend the multisig, which role:call, roles and verify:state report until the council lifts it", async () => {
+    const { deployment, file, batch } = await afresh(withSafeCouncil);
+    const { deployer } = await parts();
+    const { multisig } = deployment.parameters;
+    const setFee = { contract: "Marketplace", function: "setFee", args: "1" };
+    const suspensions = async () => (await run<{ suspensions: readonly Suspension[] }>(file, "roles")).suspensions;
+    const isReported = async () =>
+      (await verifyCouncil(deployment, ethers.provider)).some(({ subject }) => subject.includes(multisig));
+    await run(file, "role:call", { ...setFee, ...MULTISIG });
+
+    expect(await run(file, "council:suspend", { safe: batch })).to.equal("printed");
+    await executeBatch(deployer, batch);
+    const until = await deployment.accessManager.suspendedUntil(multisig);
+    expect(await pending(file)).to.deep.equal([]);
+    expect(await suspensions()).to.deep.equal([{ account: multisig, until }]);
+    expect(await isReported()).to.equal(true);
+    for (const sender of [MULTISIG, { safe: batch }]) {
+      const message = await errorMessageOf(run(file, "role:call", { ...setFee, ...sender }));
+      expect(message).to.contain("council:lift-suspension");
+    }
+
+    await run(file, "council:lift-suspension", { safe: batch });
+    await executeBatch(deployer, batch);
+    expect(await suspensions()).to.deep.equal([]);
+    expect(await isReported()).to.equal(false);
+    expect(await errorMessageOf(run(file, "council:lift-suspension"))).to.contain("not suspended");
+    await run(file, "role:call", { ...setFee, ...MULTISIG });
+    expect(await pending(file)).to.have.lengthOf(1);
   });
 
   it("revoke the guardian once, after which RECOVERY appoints a successor", async () => {

@@ -35,7 +35,7 @@ describe("The sentences of events", () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it("describe mints, burns and single messages with sentences of their own", () => {
+  it("describe mints, burns, single messages and lifted suspensions with sentences of their own", () => {
     const account = `0x${"11".repeat(20)}`;
     for (const [name, args, key] of [
       ["TransferSingle", { from: ZERO_ADDRESS, to: account }, "TransferSingle:mint"],
@@ -43,6 +43,8 @@ describe("The sentences of events", () => {
       ["Transfer", { from: account, to: account }, "Transfer"],
       ["BatchDelivered", { first: "7", last: "7" }, "BatchDelivered:single"],
       ["BatchDelivered", { first: "7", last: "8" }, "BatchDelivered"],
+      ["SuspensionSet", { account, until: "9" }, "SuspensionSet"],
+      ["SuspensionSet", { account, until: "0" }, "SuspensionSet:lifted"],
       ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
     ] as const)
       expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)

@@ -70,12 +70,46 @@ describe("Attacks on the governor, with the mainnet values", () => {
     );
   });
 
-  it("the guardian cannot take a validator's votes by jailing it", async () => {
-    const { deployment, governor, guardian, validator, proposing } = await loadFixture(staked);
+  it("a validator that is jailed for downtime after the snapshot keeps its votes", async () => {
+    const { deployment, governor, validator, proposing } = await loadFixture(staked);
+    const registry = deployment.validatorRegistry!;
     const proposal = await proposing(validator);
     await proposal.open();
-    await deployment.validatorRegistry!.connect(guardian).jail(validator);
+    await setBalance(await registry.liveness(), parseEther("1"));
+    const liveness = await ethers.getImpersonatedSigner(await registry.liveness());
+    await registry.connect(liveness).jailMissing(validator);
     await proposal.vote({ signer: validator }, FOR);
     expect(await governor.proposalVotes(proposal.id)).to.deep.equal([0, millions(10), 0]);
+  });
+
+  it("the council cancels a queued grant after it has revoked the guardian [GOV-10]", async () => {
+    const { deployment, governor, guardian, council, attacker, validator, proposing } = await loadFixture(staked);
+    const proposal = await proposing(attacker);
+    await proposal.open();
+    await proposal.vote({ signer: validator }, FOR);
+    await proposal.close();
+    await governor.queue(...proposal.args);
+    await deployment.accessManager.connect(council).revokeGuardian(guardian);
+    expect(await governor.canCancel(proposal.id, guardian)).to.equal(false);
+    expect(await governor.canCancel(proposal.id, council)).to.equal(true);
+
+    await expect(governor.connect(council).cancel(...proposal.args)).to.emit(governor, "ProposalCanceled");
+    await time.increase(2 * DAY);
+    await expect(governor.execute(...proposal.args)).to.be.revertedWithCustomError(
+      governor,
+      "GovernorUnexpectedProposalState",
+    );
+  });
+
+  it("the council cannot cancel a proposal once its term has ended [GOV-10]", async () => {
+    const { deployment, governor, council, attacker, proposing } = await loadFixture(staked);
+    const termEnd = await deployment.accessManager.councilExpiresAt();
+    await time.increaseTo(termEnd - 60n);
+    const proposal = await proposing(attacker);
+    expect(await governor.canCancel(proposal.id, council)).to.equal(true);
+    await time.setNextBlockTimestamp(termEnd);
+    await expect(governor.connect(council).cancel(...proposal.args))
+      .to.be.revertedWithCustomError(governor, "GovernorUnableToCancel")
+      .withArgs(proposal.id, council);
   });
 });

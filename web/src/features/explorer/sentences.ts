@@ -14,16 +14,17 @@ type SentenceKey =
   | { [Name in keyof DeployedAbis]: `${Name}.${EventName<DeployedAbis[Name]>}` }[keyof DeployedAbis];
 
 /** A special case of an event that needs different words. Its sentence has the key `Event:variant`. */
-type Variant = "mint" | "burn" | "removal" | "single";
+type Variant = "mint" | "burn" | "removal" | "single" | "lifted";
 
 export type EventSentences = Partial<Record<SentenceKey | `${SentenceKey}:${Variant}`, string>>;
 
 export const ZERO_ADDRESS = `0x${"0".repeat(40)}`;
 
-function variantOf({ from, to, size, first, last }: IndexedEvent["args"]): Variant | undefined {
+function variantOf({ from, to, size, until, first, last }: IndexedEvent["args"]): Variant | undefined {
   if (from === ZERO_ADDRESS) return "mint";
   if (to === ZERO_ADDRESS) return "burn";
   if (`${size}` === "0") return "removal";
+  if (`${until}` === "0") return "lifted";
   return first !== undefined && first === last ? "single" : undefined;
 }
 
@@ -211,7 +212,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
 
   GameRegistered: "{developer} registered game {gameId}",
   GameRetired: "Game {gameId} was retired",
-  GameReinstated: "Game {gameId} was reinstated",
+  GameReinstated: "The guardian’s retirement of game {gameId} was reversed",
   DeveloperOffered: "Game {gameId} was offered to {developer}",
   DeveloperChanged: "{developer} took over game {gameId}",
   MetadataSet: "The metadata of game {gameId} changed",
@@ -281,6 +282,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   OperationCanceled: "A scheduled call was cancelled",
   AllOperationsCanceled: "All calls that {caller} had scheduled were cancelled",
   CouncilAppointed: "{council} became the security council until {expiresAt_time}",
+  SuspensionSet: "The security council suspended {account} from scheduling calls until {until_time}",
+  "SuspensionSet:lifted": "The security council lifted the suspension of {account}",
   DefaultAdminTransferScheduled: "A transfer of the token’s admin role to {newAdmin} was scheduled",
   DefaultAdminTransferCanceled: "A transfer of the token’s admin role was cancelled",
   DefaultAdminDelayChangeScheduled: "The delay for transferring the token’s admin role changed",

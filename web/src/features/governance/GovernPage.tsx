@@ -135,7 +135,11 @@ function VotingRules({ site }: SiteProps) {
       {roles?.map(({ name }) => (
         <p key={name}>{Object.hasOwn(ROLE_DESCRIPTIONS, name) ? ROLE_DESCRIPTIONS[name] : name}</p>
       ))}
-      <p>{t("Proposals can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
+      <p>
+        {t(
+          "Proposals can pay grants from the governance budget. The guardian and the security council can cancel any proposal.",
+        )}
+      </p>
       <Terms
         of={{
           [t("Proposal threshold")]: amountText(rules.threshold, site.cos),

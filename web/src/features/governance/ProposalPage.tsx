@@ -83,7 +83,7 @@ function meaningOf(proposal: Proposal): string {
     executed: t("This proposal was executed."),
     defeated: t("This proposal did not reach the quorum or a majority."),
     cancelled: t(
-      "This proposal was cancelled by its proposer, the guardian or the admin, or because its proposer fell below the threshold.",
+      "This proposal was cancelled by its proposer, the guardian, the security council or the admin, or because its proposer fell below the threshold.",
     ),
     expired: t("This proposal was not executed in time."),
   };
