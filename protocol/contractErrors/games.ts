@@ -8,13 +8,10 @@ export const GAME_ERRORS: ErrorCatalogue = {
     "deploy its rules contract for the next available ID",
   ],
   GameIsRetired: [
-    "the game is retired and does not accept new sessions",
+    "the game is retired, so it accepts no new sessions and pays no quests, and if the guardian retired it, its items cannot be minted",
     "choose another game (sessions in progress can still finish)",
   ],
-  GameNotReinstatable: [
-    "only a game that the guardian has retired can be reinstated, and not if its developer has retired it too",
-    "check the game ID",
-  ],
+  GameNotReinstatable: ["only a game that the guardian has retired can be reinstated", "check the game ID"],
   NotAuthorizedForGame: [
     "the account is not the game's developer or one of its operators",
     "ask the developer to add the account as a game operator",

@@ -17,13 +17,33 @@ const nameOf = ({
 }: Record<Exclude<keyof IndexedQuest, "id" | "amount" | "left">, Integer | string>): string =>
   [item, until, played, won, achievements].join();
 
-/** Creates a game's quests on chain, skipping those that have ended or that the site already lists. */
-export async function defineQuests(studio: Studio, gameId: number, quests: GameSource["quests"]): Promise<void> {
-  const { server, provider, wallet, registry, assets, contracts, say } = studio;
-  const contract = new ContractClient(contracts.GameQuests, GAME_QUESTS, provider);
+type QuestStudio = Pick<Studio, "server" | "wallet" | "registry" | "assets" | "say"> & {
+  readonly contracts: Pick<Studio["contracts"], "GameQuests">;
+};
+
+/**
+ * Creates the quests of a game's version on chain, skipping those that have ended or that the site already lists. The
+ * rewards are items of the game's first version.
+ */
+export async function defineQuests(
+  studio: QuestStudio,
+  { id: gameId, firstId }: { readonly id: number; readonly firstId: number },
+  quests: GameSource["quests"],
+): Promise<void> {
+  const { server, wallet, registry, assets, contracts, say } = studio;
+  if (quests.length > 0 && (await registry.read("gameOf", [gameId])).retired) {
+    say(`No quests were created, because game ${gameId} is retired. Publish a new version to offer quests again.`);
+    return;
+  }
+  const contract = new ContractClient(contracts.GameQuests, GAME_QUESTS, registry.provider);
   for (const { item, played, won, claims, ...quest } of quests) {
     const terms = {
-      ...{ gameId, played, won, claims, item: equipmentId(gameId, item), amount: 1 },
+      gameId,
+      played,
+      won,
+      claims,
+      item: equipmentId(firstId, item),
+      amount: 1,
       until: Date.parse(quest.until) / 1_000,
       achievements: quest.achievements.reduce((bits, bit) => bits | (1n << BigInt(bit)), 0n),
     };
@@ -36,8 +56,8 @@ export async function defineQuests(studio: Studio, gameId: number, quests: GameS
         `${GAME_FILE}: a quest needs ${claims} of item ${item} as rewards, but only ${cap - minted} more ` +
           "can be minted. Lower the quest's claims, or use a new item as the reward.",
       );
-    if (!(await registry.read("isDeveloperOrOperator", [gameId, contract.address])))
-      await registry.write(wallet, "setOperator", [gameId, contract.address, true]);
+    if (!(await registry.read("isDeveloperOrOperator", [firstId, contract.address])))
+      await registry.write(wallet, "setOperator", [firstId, contract.address, true]);
     await contract.write(wallet, "defineQuest", [terms]);
     await waitFor("the quest to appear on the site", isShown);
     say(`Created a quest that rewards item ${item}. It is open until ${quest.until}.`);

@@ -67,8 +67,7 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
     const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;
     say(`item ${number}: ${status}`);
   }
-  if (gameId === versionId) await defineQuests(studio, gameId, quests);
-  else if (quests.length > 0) say("No quests were created, because only a game's first version can have them.");
+  await defineQuests(studio, { id: versionId, firstId: gameId }, quests);
   say(`The shop is at ${server.origin}/market/${gameId}`);
 }
 

@@ -201,6 +201,8 @@ export interface Entities {
   counter: string;
   /** A quest, keyed by game ID and quest ID. */
   quest: IndexedQuest;
+  /** The ID of a quest's game, keyed by quest ID. */
+  questGame: string;
   /** Marks that a quest's reward was claimed, keyed by quest ID and player. */
   rewarded: true;
   /** A player's achievements as a bit field, keyed by game ID and player. */

@@ -16,7 +16,7 @@ withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, 
     const gameId = parseNumber("game", args.game);
     const layer2 = sequencerUrl(args) === undefined ? undefined : await openLayer2(session, args);
     const data = registry.interface.encodeFunctionData("retire", [gameId]);
-    const what = `Permanently retire game ${gameId}. No new sessions, channels or items can be created for it`;
+    const what = `Permanently retire game ${gameId}. No new sessions or channels can start, and its quests end. Its items can still be minted and sold`;
     await submit(session, what, { to: await registry.getAddress(), data });
     const close = `npx hardhat layer2:close-game --network ${session.network} --game ${gameId} --sequencer <url>`;
     const remedy = `If the game is listed on layer 2, it accepts wagers there until someone runs:\n  ${close}`;

@@ -1,5 +1,6 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { params } from "../support/contracts/assets";
 import { executeDelayed, fundedAccount, loadMainnet } from "../support/scenes/mainnet";
 
 /** A studio has registered a game, and the guardian has retired it. */
@@ -41,12 +42,66 @@ describe("The guardian's retirement of a game, with the mainnet values", () => {
     );
   });
 
-  it("cannot be reversed once the developer has retired the game too [GAME-7]", async () => {
+  it("leaves the game retired after its reversal if the developer has retired it too [GAME-7]", async () => {
     const { mainnet, registry, studio, gameId, data } = await loadFixture(retiredByGuardian);
     await registry.connect(studio).retire(gameId);
-    await expect(executeDelayed(mainnet, mainnet.multisig, [registry, data])).to.be.revertedWithCustomError(
-      registry,
-      "GameNotReinstatable",
-    );
+    await executeDelayed(mainnet, mainnet.multisig, [registry, data]);
+    expect(await registry.isRetiredByGuardian(gameId)).to.equal(false);
+    await expect(registry.rulesForNew(gameId)).to.be.revertedWithCustomError(registry, "GameIsRetired");
   });
+});
+
+/**
+ * A studio has retired its game's first version. The second version has a quest whose reward is an item of the first,
+ * and a player has completed it.
+ */
+async function withSecondVersion() {
+  const mainnet = await loadMainnet();
+  const studio = await fundedAccount("studio");
+  const player = await fundedAccount("player");
+  const games = mainnet.deployment.games!;
+  const registry = games.registry.connect(studio);
+  const assets = games.assets.connect(studio);
+  const quests = games.quests.connect(studio);
+  const { rules } = await registry.gameOf(1);
+  await registry.registerGame(rules, 0, 100_000, "", 0);
+  await registry.registerGame(rules, 0, 100_000, "", 0);
+  const secondId = await registry.gameCount();
+  const firstId = secondId - 1n;
+  await registry.retire(firstId);
+
+  const item = await assets.defineItem.staticCall(firstId, params());
+  await assets.defineItem(firstId, params());
+  await registry.setOperator(firstId, quests, true);
+  const until = (await time.latest()) + 86_400;
+  await quests.defineQuest({ gameId: secondId, until, played: 0, won: 0, claims: 1, achievements: 1, item, amount: 1 });
+  const questId = await quests.questCount();
+  await quests.grantAchievements(secondId, player, 1);
+  const claim = () => quests.claimQuest(questId, player, []);
+  return { guardian: mainnet.guardian, registry, assets, player, firstId, secondId, item, claim };
+}
+
+describe("A game whose developer has retired its first version, with the mainnet values", () => {
+  it("still mints the first version's items, also as rewards of the second version's quests [ASSET-6]", async () => {
+    const { assets, player, item, claim } = await withSecondVersion();
+    await assets.mint(player, item, 1);
+    await claim();
+    expect(await assets.balanceOf(player, item)).to.equal(2);
+  });
+
+  it("mints nothing once the guardian has retired the first version too [ASSET-6]", async () => {
+    const { guardian, registry, assets, player, firstId, item, claim } = await withSecondVersion();
+    await registry.connect(guardian).retireUnsafe(firstId);
+    await expect(assets.mint(player, item, 1)).to.be.revertedWithCustomError(registry, "GameIsRetired");
+    await expect(claim()).to.be.revertedWithCustomError(registry, "GameIsRetired").withArgs(firstId);
+  });
+
+  for (const by of ["developer", "guardian"]) {
+    it(`pays no quest once the ${by} has retired the second version [GAME-8]`, async () => {
+      const { guardian, registry, secondId, claim } = await withSecondVersion();
+      if (by === "developer") await registry.retire(secondId);
+      else await registry.connect(guardian).retireUnsafe(secondId);
+      await expect(claim()).to.be.revertedWithCustomError(registry, "GameIsRetired").withArgs(secondId);
+    });
+  }
 });

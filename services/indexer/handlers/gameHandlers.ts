@@ -11,8 +11,8 @@ export const GAME_HANDLERS: Handlers<GameRegistryAbi> = {
     changes.update("game", text("gameId"), (game) => game && { ...game, developer: text("developer") }),
   GameRetired: ({ changes, text }) =>
     changes.update("game", text("gameId"), (game) => game && { ...game, isRetired: true }),
-  GameReinstated: ({ changes, text }) =>
-    changes.update("game", text("gameId"), (game) => game && { ...game, isRetired: false }),
+  GameReinstated: ({ changes, args, text }) =>
+    changes.update("game", text("gameId"), (game) => game && { ...game, isRetired: args.retired }),
   MetadataSet: ({ changes, text, number }) => linkVersion(changes, number("gameId"), firstIdIn(text("uri"))),
 };
 

@@ -20,11 +20,15 @@ export const QUEST_HANDLERS: Handlers<GameQuestsAbi> = {
       ...{ id: number("questId"), until: Number(until), played: Number(played), won: Number(won) },
       ...{ achievements, item, amount, left: Number(claims) },
     });
+    changes.set("questGame", text("questId"), text("gameId"));
   },
   QuestClaimed({ changes, text, number }) {
-    // The reward is an item of the quest's game.
-    const id = questId(BigInt(text("item")) >> 192n, number("questId"));
-    changes.update("quest", id, (quest) => quest && { ...quest, left: quest.left - 1 });
+    // The event does not name the quest's game, and the reward can belong to another one.
+    changes.update("questGame", text("questId"), (gameId) => {
+      const id = questId(gameId, number("questId"));
+      changes.update("quest", id, (quest) => quest && { ...quest, left: quest.left - 1 });
+      return gameId;
+    });
     changes.set("rewarded", `${text("questId")}:${text("account")}`, true);
   },
   AchievementsEarned: achieve,

@@ -103,7 +103,7 @@ describe("GameQuests", () => {
 
     it("reverts for a quest that cannot be", async () => {
       const fixture = await loaded();
-      const { quests, developer, shield } = fixture;
+      const { quests, developer } = fixture;
       const past = (await time.latest()) - 10;
       for (const [change, error] of [
         [{ played: 1, until: past }, "QuestEndPassed"],
@@ -121,9 +121,20 @@ describe("GameQuests", () => {
           .to.be.revertedWithCustomError(quests, "QuestTooLong")
           .withArgs(101, 100);
       }
-      await expect(quests.connect(developer).defineQuest(await quest(fixture, { played: 1, item: shield })))
-        .to.be.revertedWithCustomError(quests, "RewardGameMismatch")
-        .withArgs(shield, 1);
+    });
+
+    it("reverts with NotAuthorizedForGame if the caller has rights over only one of the two games [GAME-8]", async () => {
+      const fixture = await loaded();
+      const { quests, registry, developer, alice, bob, shield } = fixture;
+      await registry.connect(developer).setOperator(1, alice, true);
+      await registry.connect(developer).setOperator(2, bob, true);
+      const terms = await quest(fixture, { played: 1, item: shield });
+      await expect(quests.connect(alice).defineQuest(terms))
+        .to.be.revertedWithCustomError(quests, "NotAuthorizedForGame")
+        .withArgs(2, alice);
+      await expect(quests.connect(bob).defineQuest(terms))
+        .to.be.revertedWithCustomError(quests, "NotAuthorizedForGame")
+        .withArgs(1, bob);
     });
 
     it("announces the quest and keeps it", async () => {
@@ -328,6 +339,62 @@ describe("GameQuests", () => {
       await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(quests, "QuestDefinerGone")
         .withArgs(1, developer);
+    });
+
+    it("mints an item of another game, even if that game's developer has retired it [ASSET-6]", async () => {
+      const fixture = await loaded();
+      const { quests, assets, registry, developer, alice, shield } = fixture;
+      await registry.connect(developer).retire(2);
+      await registry.connect(developer).setOperator(1, quests, false);
+      await define(fixture, { played: 1, item: shield });
+      await quests.claimQuest(1, alice, [await settle(fixture)]);
+      expect(await assets.balanceOf(alice, shield)).to.equal(3);
+    });
+
+    for (const gameId of [1, 2]) {
+      const game = gameId === 1 ? "the quest's game" : "the reward's game";
+
+      it(`reverts with QuestDefinerGone if the definer loses its rights over ${game} [GAME-8]`, async () => {
+        const fixture = await loaded();
+        const { quests, registry, developer, alice, bob, shield } = fixture;
+        await registry.connect(developer).setOperator(1, bob, true);
+        await registry.connect(developer).setOperator(2, bob, true);
+        await define(fixture, { played: 1, item: shield }, bob);
+        const sessionId = await settle(fixture);
+        await registry.connect(developer).setOperator(gameId, bob, false);
+        await expect(quests.claimQuest(1, alice, [sessionId]))
+          .to.be.revertedWithCustomError(quests, "QuestDefinerGone")
+          .withArgs(1, bob);
+      });
+
+      it(`reverts with GameIsRetired while the guardian has retired ${game} [GAME-8]`, async () => {
+        const fixture = await loaded();
+        const { quests, registry, alice, shield } = fixture;
+        await define(fixture, { played: 1, item: shield });
+        const sessionId = await settle(fixture);
+        await registry.retireUnsafe(gameId);
+        await expect(quests.claimQuest(1, alice, [sessionId]))
+          .to.be.revertedWithCustomError(registry, "GameIsRetired")
+          .withArgs(gameId);
+        await registry.reinstate(gameId);
+        await expect(quests.claimQuest(1, alice, [sessionId])).to.emit(quests, "QuestClaimed");
+      });
+    }
+
+    it("reverts with GameIsRetired if the developer has retired the quest's game [GAME-8]", async () => {
+      const fixture = await loaded();
+      const { quests, registry, developer, alice, sword, shield } = fixture;
+      const questIds = [
+        await define(fixture, { played: 1, item: sword }),
+        await define(fixture, { played: 1, item: shield }),
+      ];
+      const sessionId = await settle(fixture);
+      await registry.connect(developer).retire(1);
+      for (const questId of questIds) {
+        await expect(quests.claimQuest(questId, alice, [sessionId]))
+          .to.be.revertedWithCustomError(registry, "GameIsRetired")
+          .withArgs(1);
+      }
     });
 
     it("asks for achievements since the quest was defined", async () => {

@@ -267,12 +267,12 @@ describe("GameRegistry", () => {
       const { registry, developer } = await loadFixture(deployGames);
       const before = await registry.gameOf(1);
       await registry.retireUnsafe(1);
-      expect([(await registry.gameOf(1)).retired, await registry.isReinstatable(1)]).to.deep.equal([true, true]);
+      expect([(await registry.gameOf(1)).retired, await registry.isRetiredByGuardian(1)]).to.deep.equal([true, true]);
       await expect(registry.connect(developer).reinstate(1)).to.be.revertedWithCustomError(
         registry,
         "AccessManagedUnauthorized",
       );
-      await expect(registry.reinstate(1)).to.emit(registry, "GameReinstated").withArgs(1);
+      await expect(registry.reinstate(1)).to.emit(registry, "GameReinstated").withArgs(1, false);
       expect(await registry.gameOf(1)).to.deep.equal(before);
       for (const gameId of [1, 2])
         await expect(registry.reinstate(gameId))
@@ -280,14 +280,40 @@ describe("GameRegistry", () => {
           .withArgs(gameId);
     });
 
-    for (const order of ["before", "after"])
-      it(`by the developer is permanent, even ${order} the guardian's [GAME-7]`, async () => {
+    for (const steps of [
+      ["retire", "retireUnsafe", "reinstate"],
+      ["retireUnsafe", "retire", "reinstate"],
+      ["retireUnsafe", "reinstate", "retire"],
+    ] as const) {
+      it(`keeps the two retirements apart in the order ${steps.join(", ")} [GAME-7]`, async () => {
         const { registry, developer } = await loadFixture(deployGames);
-        if (order === "after") await registry.retireUnsafe(1);
-        await expect(registry.connect(developer).retire(1)).to.emit(registry, "GameRetired").withArgs(1, developer);
-        await expect(registry.retireUnsafe(1)).to.be.revertedWithCustomError(registry, "GameIsRetired").withArgs(1);
+        let byDeveloper = false;
+        let byGuardian = false;
+        for (const step of steps) {
+          if (step === "retire") {
+            await registry.connect(developer).retire(1);
+            byDeveloper = true;
+          } else if (step === "retireUnsafe") {
+            await registry.retireUnsafe(1);
+            byGuardian = true;
+          } else {
+            await expect(registry.reinstate(1)).to.emit(registry, "GameReinstated").withArgs(1, byDeveloper);
+            byGuardian = false;
+          }
+          expect((await registry.gameOf(1)).retired).to.equal(byDeveloper || byGuardian);
+          expect(await registry.isRetiredByGuardian(1)).to.equal(byGuardian);
+        }
+        await expect(registry.rulesForNew(1)).to.be.revertedWithCustomError(registry, "GameIsRetired");
+        await expect(registry.connect(developer).retire(1)).to.be.revertedWithCustomError(registry, "GameIsRetired");
         await expect(registry.reinstate(1)).to.be.revertedWithCustomError(registry, "GameNotReinstatable");
       });
+    }
+
+    it("reverts with GameIsRetired if the guardian retires a game twice", async () => {
+      const { registry } = await loadFixture(deployGames);
+      await registry.retireUnsafe(1);
+      await expect(registry.retireUnsafe(1)).to.be.revertedWithCustomError(registry, "GameIsRetired").withArgs(1);
+    });
   });
 
   describe("another developer", () => {

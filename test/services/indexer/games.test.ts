@@ -1,10 +1,12 @@
 import { expect } from "chai";
 import { equipmentId } from "../../../protocol/game/assetId";
 import { MAX_VERSIONS, gameUri } from "../../../protocol/game/versions";
+import { questsOf } from "../../../services/indexer/api/queries/quests";
 import { Changes } from "../../../services/indexer/changes";
 import { describeVersions, knowsGames, versionsOf } from "../../../services/indexer/gameVersions";
 import { GAME_HANDLERS } from "../../../services/indexer/handlers/gameHandlers";
 import { dispatch } from "../../../services/indexer/handlers/handler";
+import { QUEST_HANDLERS } from "../../../services/indexer/handlers/questHandlers";
 import { ROLLUP_HANDLERS } from "../../../services/indexer/handlers/rollupHandlers";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { countSale, recordCollection } from "../../../services/indexer/layer2/gameStats";
@@ -18,7 +20,7 @@ const event =
   (name: string, args: Record<string, unknown>): Step =>
   (changes) =>
     dispatch(
-      { ...GAME_HANDLERS, ...ROLLUP_HANDLERS },
+      { ...GAME_HANDLERS, ...QUEST_HANDLERS, ...ROLLUP_HANDLERS },
       {
         ...{ ...PLACE, place: PLACE, key: "", contract: "", emitter: "", name, args, data: "0x", changes, now: 1 },
         ...{ subjects: [], transfers: new Map(), definitions: new Map(), gateways: new Map() },
@@ -75,8 +77,42 @@ describe("The indexer's games", () => {
     expect(await describeVersions(store, [1])).to.deep.equal([{ all: [], active: [] }]);
     await together(...[1, 2, 3].map((id) => register(id, "ada", 1)));
     expect(await activeAfter(event("GameRetired", { gameId: 3 }))).to.deep.equal([1, 2]);
-    expect(await activeAfter(event("GameReinstated", { gameId: 3 }))).to.deep.equal([1, 2, 3]);
+    expect(await activeAfter(event("GameReinstated", { gameId: 3, retired: true }))).to.deep.equal([1, 2]);
+    expect(await activeAfter(event("GameReinstated", { gameId: 3, retired: false }))).to.deep.equal([1, 2, 3]);
     expect(await activeAfter(transfer(1, "bob"), transfer(2, "bob"))).to.deep.equal([1, 2]);
+  });
+
+  /** Registers two versions, and defines two quests of the second that reward an item of the first. */
+  function withQuests(): Step[] {
+    const item = `${equipmentId(1, 1)}`;
+    const terms = { until: "9", played: "1", won: "0", claims: "5", achievements: "0", item, amount: "1" };
+    return [
+      register(1, "ada"),
+      register(2, "ada", 1),
+      event("QuestDefined", { questId: 7, gameId: 2, terms }),
+      event("QuestDefined", { questId: 8, gameId: 2, terms }),
+      event("QuestClaimed", { questId: 7, account: "bob", item }),
+    ];
+  }
+
+  for (const index of [together, separately]) {
+    it(`count a claim toward the quest's version and not the reward's, with blocks read ${index.name}`, async () => {
+      await index(...withQuests());
+      const { quests, claimed } = await questsOf(store, 2, "bob");
+      expect(quests.map(({ id, left }) => [id, left])).to.have.deep.members([
+        [7, 4],
+        [8, 5],
+      ]);
+      expect(claimed).to.deep.equal([7]);
+    });
+  }
+
+  it("list only the quests that the player has claimed while their version is retired", async () => {
+    const listed = async () => (await questsOf(store, 2, "bob")).quests.map(({ id }) => id);
+    await together(...withQuests(), event("GameRetired", { gameId: 1 }));
+    expect(await listed()).to.have.members([7, 8]);
+    await together(event("GameRetired", { gameId: 2 }));
+    expect(await listed()).to.deep.equal([7]);
   });
 
   it("have a limited number of versions", async () => {

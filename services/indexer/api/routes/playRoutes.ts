@@ -6,6 +6,7 @@ import { NO_STATS } from "../../layer2/gameStats";
 import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/entityPages";
 import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
+import { MAX_QUESTS, questsOf } from "../queries/quests";
 import { PAGING, PARAMETER, known, route, type Route } from "../../route";
 
 const { whole, address } = PARAMETER;
@@ -16,7 +17,6 @@ const { whole, address } = PARAMETER;
 const MAX_GAMES = 100;
 /** Maximum number of games that count towards a tournament, and of players that are returned. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
-const MAX_QUESTS = 20;
 const GAME_IDS = new RegExp(`^\\d{1,10}(,\\d{1,10}){0,${api.MAX_VERSION_QUERIES - 1}}$`);
 
 /** The GET routes for players, their games and their items. */
@@ -125,15 +125,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { gameId: whole, player: address.optional() },
     output: api.questsSchema,
-    async handler({ store }, { gameId, player }) {
-      const quests = [...(await store.entitiesUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
-      const rewarded = await store.entities(
-        "rewarded",
-        quests.map(({ id }) => `${id}:${player}`),
-      );
-      const claimed = [...rewarded.keys()].map((id) => Number.parseInt(id));
-      return { quests, claimed, achievements: (await store.entity("achieved", `${gameId}:${player}`)) ?? "0" };
-    },
+    handler: ({ store }, { gameId, player }) => questsOf(store, gameId, player),
   }),
   route({
     path: "/items/:id/orders",

@@ -21,9 +21,9 @@ import {
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 const POWER = key("power", TYPE.uint);
 
-async function retired(): Promise<AssetFixture> {
+async function retiredByGuardian(): Promise<AssetFixture> {
   const fixture = await loadFixture(withItems);
-  await fixture.registry.connect(fixture.developer).retire(GAME);
+  await fixture.registry.connect(fixture.admin).retireUnsafe(GAME);
   return fixture;
 }
 
@@ -63,8 +63,8 @@ describe("GameAssets: items", () => {
       }
     });
 
-    it("reverts when the game is retired [ASSET-6]", async () => {
-      const { assets, registry, developer } = await loadFixture(retired);
+    it("reverts with GameIsRetired if the guardian has retired the game [ASSET-6]", async () => {
+      const { assets, registry, developer } = await loadFixture(retiredByGuardian);
       await expect(assets.connect(developer).defineItem(GAME, params()))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(GAME);
@@ -193,7 +193,7 @@ describe("GameAssets: items", () => {
     });
 
     it("works for a retired game", async () => {
-      const { assets, developer } = await loadFixture(retired);
+      const { assets, developer } = await loadFixture(retiredByGuardian);
       await assets.connect(developer).setURI(idOf("item", 3n), "ipfs://kept");
       expect(await assets.uri(idOf("item", 3n))).to.equal("ipfs://kept");
     });

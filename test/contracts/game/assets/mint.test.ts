@@ -26,9 +26,9 @@ interface Voucher {
   readonly expiry: bigint;
 }
 
-async function retired() {
+async function retiredByGuardian() {
   const fixture = await loadFixture(withItems);
-  await fixture.registry.connect(fixture.developer).retire(GAME);
+  await fixture.registry.connect(fixture.admin).retireUnsafe(GAME);
   return fixture;
 }
 
@@ -45,6 +45,16 @@ async function sign(assets: GameAssets, by: HardhatEthersSigner, voucher: Vouche
 }
 
 describe("GameAssets: mint", () => {
+  it("still defines items and mints by every function if the developer has retired the game [ASSET-6]", async () => {
+    const { assets, registry, developer, operator, alice, potion, voucher, signature } = await loadFixture(withVoucher);
+    await registry.connect(developer).retire(GAME);
+    await expect(assets.connect(developer).defineItem(GAME, params())).to.emit(assets, "ItemDefined");
+    await assets.connect(operator).mint(alice, potion, 1n);
+    await assets.connect(operator).mintBatch(GAME, alice, [potion], [4n]);
+    await assets.redeem(voucher, operator, signature);
+    expect(await assets.balanceOf(alice, potion)).to.equal(1n + 4n + voucher.amount);
+  });
+
   describe("mint", () => {
     it("reverts when the caller does not speak for the item's game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
@@ -61,8 +71,8 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, operator.address);
     });
 
-    it("reverts when the game is retired [ASSET-6]", async () => {
-      const { assets, registry, operator, alice, potion } = await loadFixture(retired);
+    it("reverts with GameIsRetired if the guardian has retired the game [ASSET-6]", async () => {
+      const { assets, registry, operator, alice, potion } = await loadFixture(retiredByGuardian);
       await expect(assets.connect(operator).mint(alice, potion, 1n))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(GAME);
@@ -170,8 +180,8 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the game is retired [ASSET-6]", async () => {
-      const { assets, registry, operator, alice, potion } = await loadFixture(retired);
+    it("reverts with GameIsRetired if the guardian has retired the game [ASSET-6]", async () => {
+      const { assets, registry, operator, alice, potion } = await loadFixture(retiredByGuardian);
       await expect(assets.connect(operator).mintBatch(GAME, alice, [potion], [1n]))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(GAME);
@@ -268,9 +278,9 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the game is retired [ASSET-6]", async () => {
-      const { assets, registry, bob, developer, operator, voucher, signature } = await loadFixture(withVoucher);
-      await registry.connect(developer).retire(GAME);
+    it("reverts with GameIsRetired if the guardian has retired the game [ASSET-6]", async () => {
+      const { assets, registry, bob, admin, operator, voucher, signature } = await loadFixture(withVoucher);
+      await registry.connect(admin).retireUnsafe(GAME);
       await expect(assets.connect(bob).redeem(voucher, operator, signature))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(GAME);
