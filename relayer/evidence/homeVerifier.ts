@@ -89,13 +89,10 @@ export class HomeVerifier implements Verifier {
       target.chainId === this.home.chainId && target.gateway.toLowerCase() === this.home.gateway.toLowerCase();
     if (!isHome && (await this.laneTo(target)) === undefined) return "pending";
     const offense = { proof: standaloneProof(statement), statements: [statement] };
-    const matches = (validUntil: bigint, signers: readonly string[]): boolean =>
-      rotationDigest({ epoch, validUntil, signers: [...signers] }, target) === rotationDigest(rotation, target);
     const [validUntil, signers] = await this.registry("epochRecord", epoch);
-    if (validUntil !== 0n) return matches(validUntil, signers) ? "cleared" : offense;
-    if (isHome) return offense;
-    // The RECOVERY role may have installed this epoch. Any expiry is then valid, but signing two is an equivocation.
-    return matches(rotation.validUntil, await this.gateway("signersOf", epoch)) ? "pending" : offense;
+    if (validUntil === 0n) return offense;
+    const published = rotationDigest({ epoch, validUntil, signers: [...signers] }, target);
+    return published === rotationDigest(rotation, target) ? "cleared" : offense;
   }
 
   /** Returns the state of the home gateway's lane to `target`, or undefined if it has no such lane. */
