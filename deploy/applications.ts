@@ -44,17 +44,19 @@ export const APPLICATION_KEYS: readonly string[] = [KEY, ...APPLICATIONS.flatMap
 interface ChainKind {
   readonly isHome: boolean;
   readonly isLive: boolean;
+  /** Whether this is BSC's mainnet. */
+  readonly isMainnet?: boolean;
 }
 
 /**
  * Reads `APPS` and the settings of the applications that it names. `APPS` is a comma-separated list of names, `none`,
  * or `all`, which means every application that can run on this chain with the given settings. The default is `none` on
- * a live remote chain, and `all` elsewhere.
+ * BSC's mainnet and on a live remote chain, and `all` elsewhere.
  *
  * @throws DeploymentError if a name is unknown, or if an application lacks the home chain or a required setting.
  */
-export function readApplications(read: EnvironmentReader, { isHome, isLive }: ChainKind): AppParameters {
-  const choice = read.optional(KEY) ?? (isLive && !isHome ? "none" : "all");
+export function readApplications(read: EnvironmentReader, { isHome, isLive, isMainnet }: ChainKind): AppParameters {
+  const choice = read.optional(KEY) ?? (isMainnet || (isLive && !isHome) ? "none" : "all");
   const named = choice === "all" ? undefined : parseNames(choice);
   validateApplications(named ?? [], isHome);
   const entries = APPLICATIONS.filter((app) => canRun(app, isHome)).flatMap((app) => {

@@ -3,7 +3,7 @@ import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
 import { readApplications, type AppParameters } from "./applications";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
-import { isLocalChain } from "./parameters/localChain";
+import { BSC_CHAIN_ID, isLocalChain } from "./parameters/localChain";
 import { readAccount } from "./parameters/accounts";
 import type { CoreParameters } from "./parameters/coreParameters";
 import { LOCAL_GAMES, readGames } from "./parameters/games";
@@ -136,7 +136,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
-    apps: readApplications(read, { isHome: home, isLive: true }),
+    apps: readApplications(read, { isHome: home, isLive: true, isMainnet: chainId === BSC_CHAIN_ID }),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),

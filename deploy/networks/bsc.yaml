@@ -104,8 +104,9 @@ REVENUE_TOKENS: []
 
 # --- Optional applications (docs/guides/deploy/deploy-contracts.md#choose-the-optional-applications) ---
 # Optional applications to deploy: all, none, or a list of their names, which are the file names in deploy/apps. With
-# all, an application that needs an address is deployed only if that address is set.
-APPS: all
+# all, an application that needs an address is deployed only if that address is set. The applications are
+# outside the scope of the first audit, so list only those that have had an audit of their own.
+APPS: none
 
 # --- The world ---
 # Price of a land parcel, in whole COS. Cannot be changed later.

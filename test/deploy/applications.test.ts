@@ -36,7 +36,7 @@ describe("optional applications", () => {
     expect(read({ APPS: "none" })).to.deep.equal({});
   });
 
-  it("default to all on the home chain, and to none on a live remote chain", () => {
+  it("default to all on a home chain other than the mainnet, and to none on a live remote chain", () => {
     expect(read(EXTERNAL)).to.have.keys(NAMES);
     expect(read({}, false)).to.deep.equal({});
   });

@@ -77,9 +77,18 @@ describe("settings", () => {
       const { settings, overridden } = networkSettings(network, ACCOUNTS);
       expect(overridden.map(({ key }) => key)).to.have.members(Object.keys(ACCOUNTS));
       const usual = network === "bsc" ? ACCOUNTS : { ...ACCOUNTS, CELLULAR_PRICE: settings.CELLULAR_PRICE };
-      expect(liveParameters(network, 56n, settings)).to.deep.equal(liveParameters(network, 56n, usual));
+      const chainId = network === "bsc" ? 56n : 97n;
+      expect(liveParameters(network, chainId, settings)).to.deep.equal(liveParameters(network, chainId, usual));
     });
   }
+
+  it("select no optional application on chain 56 unless APPS names one, whatever the network is called", () => {
+    expect(liveParameters("bsc", 56n, networkSettings("bsc", ACCOUNTS).settings).apps).to.deep.equal({});
+    expect(liveParameters("bsc", 56n, ACCOUNTS).apps).to.deep.equal({});
+    expect(liveParameters("custom", 56n, { ...ACCOUNTS, HOME_CHAIN: "true" }).apps).to.deep.equal({});
+    expect(liveParameters("bsc", 56n, { ...ACCOUNTS, APPS: "governance" }).apps).to.have.keys("governance");
+    expect(liveParameters("bscTestnet", 97n, ACCOUNTS).apps).to.include.keys("governance", "world");
+  });
 
   it("of the environment go before those of the file, and are told, also where the file leaves them empty", async () => {
     const folder = temporaryFolder("networks-");

@@ -78,7 +78,7 @@ export function scopePage(root: string): string {
     ...["## In scope", ...summary(core), ...fileTables.flat()],
     "## Out of scope",
     "Test contracts in `contracts/mocks` and the OpenZeppelin library are out of scope. So are the optional applications,\n" +
-      "which a deployment can leave out. Each needs its own audit before it holds funds.",
+      "which the mainnet does not deploy by default. Each needs its own audit before it holds funds.",
     ...summary(applications),
   ]);
 }

@@ -41,7 +41,8 @@ export async function fundedAccount(name: string): Promise<HardhatEthersSigner> 
 }
 
 /**
- * Deploys the values of `deploy/networks/bsc.yaml` on the test chain, with five validators and one lane.
+ * Deploys the values of `deploy/networks/bsc.yaml` on the test chain, with five validators and one lane. Unlike the
+ * file, it includes the optional applications, unless `overrides` sets `APPS`.
  *
  * @param overrides Settings that replace those of the file, as environment variables would.
  */
@@ -64,6 +65,7 @@ export async function deployMainnet(overrides: Environment = {}): Promise<Mainne
     LANES: `${REMOTE_CHAIN}:${REMOTE_GATEWAY}`,
     DEPLOYMENT_SALT: `mainnet ${start}`,
     ...overrides,
+    APPS: overrides.APPS ?? "all",
   });
   const testChain = { network: "hardhat", chainId: 31_337n, live: false, confirmations: 1, pollMs: 5 };
   const options = await optionsFor({ ...liveParameters("bsc", 56n, settings), ...testChain });
