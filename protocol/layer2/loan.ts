@@ -17,6 +17,18 @@ export interface Loan {
   readonly until: bigint;
 }
 
+/** A quota delegation that a sequencer has accepted. */
+export interface AcceptedLoan extends Loan {
+  /** The staker who signed it. */
+  readonly lender: string;
+}
+
+/** The unexpired quota delegations of one address. */
+export interface OwnerLoans {
+  readonly given: readonly AcceptedLoan[];
+  readonly received: readonly AcceptedLoan[];
+}
+
 export const LOAN_TYPES: Record<string, TypedDataField[]> = {
   Loan: [
     { name: "borrower", type: "address" },

@@ -2,7 +2,7 @@ import { getBytes, hexlify, keccak256 } from "ethers";
 import * as z from "zod";
 import { isHexBytes } from "../../protocol/hex";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
-import type { Loan } from "../../protocol/layer2/loan";
+import type { Loan, OwnerLoans } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
 import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
@@ -246,6 +246,9 @@ const MAX_PAGES = 1_000;
  */
 const FIRST_PAGES = 4;
 
+const LOAN = z.object({ lender: hex, borrower: hex, gameId: whole, shareBps: index, until: whole });
+const OWNER_LOANS = z.object({ owner: hex, given: z.array(LOAN), received: z.array(LOAN) });
+
 const FAILURE = z.object({ error: z.string(), message: z.string() });
 
 /**
@@ -296,6 +299,17 @@ export class SequencerApi {
   async lend({ borrower, gameId, shareBps, until }: Loan, signature: string): Promise<void> {
     const body = JSON.stringify({ borrower, gameId: gameId.toString(), shareBps, until: until.toString(), signature });
     await this.ask("POST", "/rollup/loans", z.object({ lender: hex }), body);
+  }
+
+  /**
+   * Returns the unexpired quota delegations that an owner has given and received.
+   *
+   * @param account The owner's address or name.
+   */
+  async loansOf(account: string): Promise<OwnerLoans> {
+    const owner = (await addressOf(account, this.names)).toLowerCase();
+    const { given, received } = about(await this.get(`/rollup/owners/${owner}/loans`, OWNER_LOANS), { owner });
+    return { given, received };
   }
 
   /** Returns a transaction's receipt, or `undefined` if the sequencer does not know the transaction. */

@@ -1,10 +1,11 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, getAddress } from "ethers";
 import { task } from "hardhat/config";
+import { openDeployment } from "../openDeployment";
 import { parseBps, parseNumber } from "../parseValues";
-import { openSession } from "../session";
+import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
+import { LOAN_TYPES, type Loan, type OwnerLoans } from "../../protocol/layer2/loan";
 import { l2Domain } from "../../sdk/layer2/l2Domain";
 import { formatTime } from "../explain";
 import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
@@ -32,7 +33,7 @@ withSequencer(
     if ((args.to === undefined) === (args.game === undefined)) throw new TaskError("Specify either --to or --game.");
     const loan = {
       borrower: args.to === undefined ? ZeroAddress : await session.account("to", args.to),
-      gameId: args.game === undefined ? 0n : parseNumber("game", args.game),
+      gameId: args.game === undefined ? 0n : await registeredGame(session, args.game),
       shareBps: Number(parseBps("percent", args.percent)),
       until: await timeAfter(session, "seconds", args.seconds),
     };
@@ -44,3 +45,35 @@ withSequencer(
     session.say("  quota delegated");
     return loan;
   });
+
+withSequencer(
+  withCommonParams(
+    task("layer2:delegations", "Lists the delegations of layer 2 quota that an owner gave and received"),
+  ),
+)
+  .addOptionalParam("owner", "Owner whose delegations are listed (default: the sender)")
+  .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<OwnerLoans> => {
+    const session = await openSession(hre, args);
+    const { sequencer } = await openLayer2(session, args);
+    const owner = await session.accountOrSender("owner", args.owner);
+    const { given, received } = await onLayer2(() => sequencer.loansOf(owner));
+    for (const { borrower, gameId, shareBps, until } of given) {
+      const to = gameId === 0n ? getAddress(borrower) : `the players of game ${gameId}`;
+      session.say(`Given: ${shareBps / 100} % to ${to}, until ${formatTime(until)}`);
+    }
+    for (const { lender, shareBps, until } of received) {
+      session.say(`Received: ${shareBps / 100} % of the quota of ${getAddress(lender)}, until ${formatTime(until)}`);
+    }
+    if (given.length + received.length === 0) session.say(`${owner} has no active quota delegations`);
+    return { given, received };
+  });
+
+/** Parses `--game`, and throws if no game has that ID. */
+async function registeredGame(session: Session, text: string): Promise<bigint> {
+  const gameId = parseNumber("game", text);
+  const { games } = await openDeployment(session);
+  const count = (await games?.registry.gameCount()) ?? 0n;
+  if (gameId === 0n || gameId > count)
+    throw new TaskError(`--game ${text}: this game does not exist. Check the game ID, or register the game first.`);
+  return gameId;
+}

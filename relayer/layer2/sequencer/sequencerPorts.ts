@@ -120,4 +120,6 @@ export interface StakeSource {
   readShare(owner: string): Promise<number>;
   /** Returns a game's last known developer. Starts a background refresh if the value is stale. */
   developerOf(gameId: bigint): string | undefined;
+  /** Returns whether a game is registered on layer 1. Throws if the registry cannot be read. */
+  hasGame(gameId: bigint): Promise<boolean>;
 }

@@ -113,7 +113,11 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
   });
 
   it("lends a staker's quota, and that of nobody else", () => {
-    const stakes = { ...NO_STAKES, readShare: async (owner: string) => Number(owner === hexlify(player(0).address)) };
+    const stakes = {
+      ...NO_STAKES,
+      hasGame: async () => true,
+      readShare: async (owner: string) => Number(owner === hexlify(player(0).address)),
+    };
     const provider = { call: async () => ZeroHash, getNetwork: async () => VENUE } as unknown as Provider;
     return withScene(
       rules,

@@ -259,7 +259,7 @@ export function stakesOf(shares: Readonly<Record<number, number>>, developer?: n
   const known = new Map(Object.entries(shares).map(([number, share]) => [addressOf(Number(number)), share]));
   const address = developer === undefined ? undefined : addressOf(developer);
   const shareOf = (owner: string): number => known.get(owner) ?? 0;
-  return { shareOf, readShare: async (owner) => shareOf(owner), developerOf: () => address };
+  return { shareOf, readShare: async (owner) => shareOf(owner), developerOf: () => address, hasGame: async () => true };
 }
 
 /** Opens the log that belongs to a directory. `onBothLogs` replaces the function while its tests run. */

@@ -5,6 +5,9 @@ import { ethers } from "hardhat";
 import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
+import { LOAN_TYPES, type Loan } from "../../../protocol/layer2/loan";
+import type { SdkError } from "../../../sdk/errors";
+import { l2Domain } from "../../../sdk/layer2/l2Domain";
 import { SequencerApi, type LeafEvidence, type L2Holder, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import type { Deposit } from "../../../tasks/layer2/deposit";
 import type { L2Table } from "../../../tasks/layer2/play";
@@ -298,19 +301,37 @@ describe("tasks of layer 2", () => {
       expect(await api.account(index)).to.include({ owner: newOwner.toLowerCase() });
     });
 
-    it("lends a staker's quota to a game", async () => {
+    it("lends a staker's quota to an existing game or an owner, and lists the delegations of both sides", async () => {
       const { token, cosStaking } = fixture.deployment;
       const [rich, staker] = [
         await ethers.getSigner(await token!.ecosystemVault.getAddress()),
         accounts[Number(STAKER)]!,
       ];
+      await impersonateAccount(rich.address);
+      await setBalance(rich.address, parseEther("1"));
       const stake = parseEther("100000");
       await token!.cos.connect(rich).transfer(staker, stake);
       await token!.cos.connect(staker).approve(cosStaking!, stake);
       await cosStaking!.connect(staker).pledge(0, stake, 0);
       expect(await rejected("layer2:lend", STAKER, { percent: "10" })).to.contain("--to or --game");
-      const loan = await ask("layer2:lend", STAKER, { percent: "2.5", game: TIC_TAC_TOE });
+      expect(await rejected("layer2:lend", STAKER, { percent: "10", game: "999" })).to.contain("--game 999");
+      const loan = await ask<Loan>("layer2:lend", STAKER, { percent: "2.5", game: TIC_TAC_TOE });
       expect(loan).to.include({ borrower: ZeroAddress, gameId: 1n, shareBps: 250 });
+
+      const unknown = { ...loan, gameId: 999n };
+      const domain = l2Domain({ chainId: 31_337n, rollup: await rollup.getAddress() });
+      const signature = await staker.signTypedData(domain, LOAN_TYPES, unknown);
+      const rejection = await api.lend(unknown, signature).catch(({ context }: SdkError) => context.error);
+      expect(rejection).to.equal("LOAN_REJECTED");
+
+      const borrower = (await address(BOB)).toLowerCase();
+      const lender = (await address(STAKER)).toLowerCase();
+      const { until: expiry } = await ask<Loan>("layer2:lend", STAKER, { percent: "10", to: borrower });
+      const toBob = { lender, borrower, gameId: 0n, shareBps: 1_000, until: expiry };
+      const given = [{ ...loan, lender }, toBob];
+      expect(await ask("layer2:delegations", STAKER)).to.deep.equal({ given, received: [] });
+      const ofBob = await ask("layer2:delegations", STAKER, { owner: borrower });
+      expect(ofBob).to.deep.equal({ given: [], received: [toBob] });
     });
   });
 

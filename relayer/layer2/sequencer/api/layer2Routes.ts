@@ -55,7 +55,11 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
     stateOf(sequencer);
     return sequencer.shares.lend(lender, loan);
   };
-  loanRoutes(api, { lend }, rollupDomain({ chainId, rollup }), rate);
+  const loansOf: Shares["loansOf"] = (owner) => {
+    stateOf(sequencer);
+    return sequencer.shares.loansOf(owner);
+  };
+  loanRoutes(api, { lend, loansOf }, rollupDomain({ chainId, rollup }), rate);
   seatRoutes(api, deps, rate);
   stateRoutes(api, sequencer);
   batchRoutes(api, sequencer, archive);

@@ -1,12 +1,12 @@
-import { verifyTypedData, type TypedDataDomain } from "ethers";
+import { hexlify, verifyTypedData, type TypedDataDomain } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
+import { LOAN_TYPES, type AcceptedLoan, type Loan } from "../../../../protocol/layer2/loan";
 import { clientOf } from "../../../../runtime/http/client";
 import { FairRate } from "../../../../runtime/http/fairShare";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { systemClock } from "../../../../runtime/systemClock";
 import type { Shares } from "../quotas/shares";
-import { signedLoan } from "./requestMessages";
+import { addressParams, signedLoan } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
 
 /**
@@ -21,10 +21,10 @@ const MAX_LOAN_BYTES = 1_024;
  */
 const LOOKUPS = [4, 60] as const;
 
-/** Registers the route through which a COS staker delegates part of its layer 2 quota (a `Loan`). */
+/** Registers the routes that accept a delegation of layer 2 quota (a `Loan`) and list an owner's delegations. */
 export function loanRoutes(
   api: FastifyInstance,
-  shares: Pick<Shares, "lend">,
+  shares: Pick<Shares, "lend" | "loansOf">,
   domain: TypedDataDomain,
   rate: SubmissionRate,
 ): void {
@@ -37,6 +37,15 @@ export function loanRoutes(
     await shares.lend(lender, loan);
     return { lender };
   });
+  api.get("/rollup/owners/:address/loans", async (request) => {
+    const owner = hexlify(parseRequest(addressParams, request.params).address);
+    const { given, received } = shares.loansOf(owner);
+    return { owner, given: given.map(loanJson), received: received.map(loanJson) };
+  });
+}
+
+function loanJson(loan: AcceptedLoan) {
+  return { ...loan, gameId: loan.gameId.toString(), until: loan.until.toString() };
 }
 
 function lenderOf(domain: TypedDataDomain, loan: Loan, signature: string): string {

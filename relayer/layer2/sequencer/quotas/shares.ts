@@ -1,4 +1,5 @@
-import type { Loan } from "../../../../protocol/layer2/loan";
+import { ZeroAddress } from "ethers";
+import type { AcceptedLoan, Loan, OwnerLoans } from "../../../../protocol/layer2/loan";
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
 import { Mutex } from "../../../../sdk/mutex";
@@ -13,6 +14,8 @@ import { STAKED_CLOCK, type Quota } from "./quotas";
 const [MAX_OF_PARTY, MAX_LOANS] = [16, 10_000];
 const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;
+/** Precedes the game ID in the recipient of a delegation to a game. */
+const GAME_PREFIX = "game-";
 
 /**
  * Computes transaction quotas from staked COS. An owner has the quota of its own stake, minus what it has delegated to
@@ -49,7 +52,15 @@ export class Shares {
 
   ofGame(gameId: bigint): readonly Quota[] {
     const developer = this.stakes.developerOf(gameId);
-    return [...this.borrowedBy(`game-${gameId}`), ...(developer === undefined ? [] : this.ofStaker(developer))];
+    return [
+      ...this.borrowedBy(`${GAME_PREFIX}${gameId}`),
+      ...(developer === undefined ? [] : this.ofStaker(developer)),
+    ];
+  }
+
+  /** @param owner The owner's address, in lowercase. */
+  loansOf(owner: string): OwnerLoans {
+    return { given: this.running(`from ${owner}`).map(termsOf), received: this.running(owner).map(termsOf) };
   }
 
   /**
@@ -63,10 +74,18 @@ export class Shares {
     const share = await this.stakes.readShare(lender);
     if (share === 0)
       throw rejection(`The signer ${lender} has no staked COS. Stake COS, or sign again with an account that has.`);
-    const to = gameId === 0n ? borrower.toLowerCase() : `game-${gameId}`;
+    if (gameId !== 0n) await this.requireGame(gameId);
+    const to = gameId === 0n ? borrower.toLowerCase() : `${GAME_PREFIX}${gameId}`;
     const name = `${lender}-${to}-${shareBps}-${until}.json`;
     const loan = { name, lender, to, shareBps, until: Number(until), size: (share * shareBps) / BPS };
     return this.writing.runExclusive(() => this.store(loan));
+  }
+
+  private async requireGame(gameId: bigint): Promise<void> {
+    const exists = await this.stakes.hasGame(gameId).catch(() => {
+      throw new HttpError(503, "RPC_UNAVAILABLE", `The sequencer could not look up game ${gameId}. Try again later.`);
+    });
+    if (!exists) throw rejection(`Game ${gameId} does not exist. Check the game ID, or register the game first.`);
   }
 
   private async store(loan: Lent): Promise<void> {
@@ -128,6 +147,17 @@ export class Shares {
       else this.parties.set(party, rest);
     }
   }
+}
+
+function termsOf({ lender, to, shareBps, until }: Lent): AcceptedLoan {
+  const isForGame = to.startsWith(GAME_PREFIX);
+  return {
+    lender,
+    borrower: isForGame ? ZeroAddress : to,
+    gameId: isForGame ? BigInt(to.slice(GAME_PREFIX.length)) : 0n,
+    shareBps,
+    until: BigInt(until),
+  };
 }
 
 const partiesOf = ({ lender, to }: Lent): readonly string[] => [`from ${lender}`, to];

@@ -64,6 +64,8 @@ export class ChainStakes implements StakeSource {
   private readonly shares: ReadCache<number>;
   private readonly developers: ReadCache<string>;
   private registry: string | undefined;
+  /** The last known number of games. Game IDs count up from 1, and no game is ever removed. */
+  private gameCount = 0n;
 
   constructor(
     private readonly contracts: { readonly staking: string; readonly rollup: string },
@@ -98,14 +100,24 @@ export class ChainStakes implements StakeSource {
     return this.developers.last(gameId.toString());
   }
 
+  async hasGame(gameId: bigint): Promise<boolean> {
+    if (gameId > this.gameCount)
+      this.gameCount = await this.call(await this.readRegistry(), GAME_REGISTRY, "gameCount");
+    return gameId <= this.gameCount;
+  }
+
   private async readDeveloper(gameId: string): Promise<string> {
+    const { developer } = await this.call(await this.readRegistry(), GAME_REGISTRY, "gameOf", BigInt(gameId));
+    return developer.toLowerCase();
+  }
+
+  private async readRegistry(): Promise<string> {
     if (this.registry === undefined) {
       const vault = await this.call(this.contracts.rollup, ROLLUP, "vault");
       const revenue = await this.call(vault, ROLLUP_VAULT, "REVENUE");
       this.registry = await this.call(revenue, GAME_REVENUE, "REGISTRY");
     }
-    const { developer } = await this.call(this.registry, GAME_REGISTRY, "gameOf", BigInt(gameId));
-    return developer.toLowerCase();
+    return this.registry;
   }
 
   private async call<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
@@ -120,4 +132,9 @@ export class ChainStakes implements StakeSource {
 }
 
 /** A stake source that reports no stakes, used when no staking contract is configured. */
-export const NO_STAKES: StakeSource = { shareOf: () => 0, readShare: async () => 0, developerOf: () => undefined };
+export const NO_STAKES: StakeSource = {
+  shareOf: () => 0,
+  readShare: async () => 0,
+  developerOf: () => undefined,
+  hasGame: async () => false,
+};

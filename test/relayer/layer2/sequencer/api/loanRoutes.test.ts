@@ -19,7 +19,8 @@ describe("the route for loans", () => {
     [api, lent] = [fastify(), []];
     registerErrorHandlers(api, { error: () => undefined });
     const rate = new SubmissionRate(500, 2_000, { monotonic: () => 0 });
-    loanRoutes(api, { lend: async (...given) => void lent.push(given) }, DOMAIN, rate);
+    const loansOf = () => ({ given: [], received: [] });
+    loanRoutes(api, { lend: async (...given) => void lent.push(given), loansOf }, DOMAIN, rate);
   });
   afterEach(() => api.close());
 

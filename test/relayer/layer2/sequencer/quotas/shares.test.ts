@@ -19,15 +19,22 @@ describe("shares of stakers", () => {
   let seconds: number;
   let directory: string;
   let shares: Shares;
+  let hasGame: (gameId: bigint) => Promise<boolean>;
 
   async function load(): Promise<void> {
-    const stakes = { shareOf, readShare: async (owner: string) => shareOf(owner), developerOf: () => DEVELOPER };
+    const stakes = {
+      shareOf,
+      readShare: async (owner: string) => shareOf(owner),
+      developerOf: () => DEVELOPER,
+      hasGame: (gameId: bigint) => hasGame(gameId),
+    };
     shares = new Shares(stakes, { now: () => 1_000 * seconds });
     await shares.load(loanFiles(directory));
   }
 
   beforeEach(() => {
     [seconds, directory] = [0, newDirectory()];
+    hasGame = async (gameId) => gameId <= 7n;
     return load();
   });
 
@@ -51,6 +58,26 @@ describe("shares of stakers", () => {
     expect(all()).to.deep.equal([[2_500], [], [2_500, 1_000]]);
     await lend({ until: 300n });
     expect(readdirSync(directory)).to.have.length(2);
+  });
+
+  it("are not lent to a game that does not exist, or while the game cannot be looked up", async () => {
+    expect(await lend({ borrower: ZeroAddress, gameId: 8n })).to.equal("LOAN_REJECTED");
+    hasGame = () => Promise.reject(new Error("refused"));
+    expect(await lend({ borrower: ZeroAddress, gameId: 7n })).to.equal("RPC_UNAVAILABLE");
+    expect(readdirSync(directory)).to.deep.equal([]);
+    expect(await lend()).to.equal("taken");
+  });
+
+  it("are listed as given and as received until the delegation expires", async () => {
+    const toOwner = { lender: LENDER, borrower: BORROWER, gameId: 0n, shareBps: 2_000, until: 100n };
+    const toGame = { lender: LENDER, borrower: ZeroAddress, gameId: 7n, shareBps: 5_000, until: 200n };
+    await lend(toOwner);
+    await lend(toGame);
+    expect(shares.loansOf(LENDER)).to.deep.equal({ given: [toOwner, toGame], received: [] });
+    expect(shares.loansOf(BORROWER)).to.deep.equal({ given: [], received: [toOwner] });
+    seconds = 100;
+    expect(shares.loansOf(LENDER).given).to.deep.equal([toGame]);
+    expect(shares.loansOf(BORROWER).received).to.deep.equal([]);
   });
 
   it("are not lent without a stake, into the past, beyond a year, or more than once", async () => {

@@ -52,6 +52,15 @@ describe("the stakes that a sequencer knows", () => {
     expect([await shareAt(4_999), await shareAt(5_000)]).to.deep.equal([0, 0.07]);
   });
 
+  it("include a game as soon as it is registered, and need no further read for it", async () => {
+    const { chain, stakes } = begin();
+    expect(await stakes.hasGame(8n)).to.equal(false);
+    chain.response = toBeHex(8, 32);
+    expect(await stakes.hasGame(8n)).to.equal(true);
+    chain.response = new Error("refused");
+    expect(await stakes.hasGame(8n)).to.equal(true);
+  });
+
   it("include a game's developer, from the registry behind the rollup's vault", async () => {
     const developer = `0x${"ab".repeat(20)}`;
     const [coder, { outputs }] = [AbiCoder.defaultAbiCoder(), GAME_REGISTRY.getFunction("gameOf")!];
