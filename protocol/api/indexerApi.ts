@@ -261,6 +261,11 @@ export const revenueSchema = z
   .describe("Total game revenue paid to node and COS stakers. The zero address means the native token.");
 export type Revenue = z.infer<typeof revenueSchema>;
 
+export const unforwardedRevenueSchema = z
+  .object({ contract: z.enum(["GameEngine", "Marketplace"]), gameId: amount, token: address, amount })
+  .describe("Revenue that a contract holds for a game until someone calls `creditRevenue`.");
+export type UnforwardedRevenue = z.infer<typeof unforwardedRevenueSchema>;
+
 const token = z.object({
   chainId,
   address,

@@ -11,6 +11,7 @@ import type {
   IndexedQuest,
   Place,
   Rating,
+  UnforwardedRevenue,
   Validators,
 } from "../../protocol/api/indexerApi";
 import type { BridgedItems, SentItem } from "../../protocol/apps/items/itemBridgeApi";
@@ -199,6 +200,12 @@ export interface Entities {
    * the counter.
    */
   counter: string;
+  /** The game and token of a `GameEngine` session that has not ended, keyed by session ID. */
+  engineSession: { readonly gameId: string; readonly token: string };
+  /** Game revenue that a contract has not forwarded yet, keyed by contract name, token and game ID. */
+  unforwarded: string;
+  /** The same revenue in order of size, keyed by contract name, token, amount and game ID. */
+  unforwardedRank: UnforwardedRevenue;
   /** A quest, keyed by game ID and quest ID. */
   quest: IndexedQuest;
   /** Marks that a quest's reward was claimed, keyed by quest ID and player. */

@@ -8,6 +8,8 @@ import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
 
 /** What the keeper provides to all of its jobs. */
 export interface KeeperDeps {
+  /** The ID of the home chain. */
+  readonly chainId: bigint;
   /** Sends a GET request to the indexer and returns the parsed response. `path` is relative to `/api`. */
   readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
@@ -19,9 +21,9 @@ export interface KeeperDeps {
   readonly log: Log;
 }
 
-/** Work that the keeper does for one application. */
+/** Work that the keeper does for one contract. */
 export interface KeeperJob {
-  /** The name of the application's contract in the deployment file. Without that contract, the job does not start. */
+  /** The name of the contract in the deployment file. Without that contract, the job does not start. */
   readonly contract: string;
   /** Adds the job's routes to the keeper's server. `closing` aborts when the server closes. */
   readonly addRoutes?: (api: FastifyInstance, deps: KeeperDeps, address: string, closing: AbortSignal) => void;

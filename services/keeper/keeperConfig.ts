@@ -7,7 +7,7 @@ export interface KeeperConfig extends Listening {
   /** The home chain. */
   readonly chain: ChainConfig;
   readonly visitorRpc: VisitorRpcConfig;
-  /** The home chain's contracts, by name. The keeper runs the job of each application that has its contract here. */
+  /** The home chain's contracts, by name. The keeper runs each job whose contract is listed here. */
   readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
   readonly sender: KeySource;
   /** Path of the keeper's SQLite database. */

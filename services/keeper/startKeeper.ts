@@ -21,6 +21,7 @@ import { systemClock as clock } from "../../runtime/systemClock";
 import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
 import { pruneTransactions } from "./pruneTransactions";
+import { REVENUE_JOBS } from "./revenueJobs";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
@@ -28,7 +29,7 @@ const ROUND_MS = 15_000;
 const LOOPBACK = "127.0.0.1";
 const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000 } as const;
 
-/** Starts the keeper, with the jobs of the deployed applications, and serves `/health`. */
+/** Starts the keeper, with the revenue jobs and those of the deployed applications, and serves `/health`. */
 export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
   const closables: Closable[] = [];
   try {
@@ -38,7 +39,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     const metrics = new CheckMetrics(deps.registry);
     const closing = new AbortController();
     const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
-    for (const { contract, addRoutes, open } of JOBS) {
+    for (const { contract, addRoutes, open } of [...REVENUE_JOBS, ...JOBS]) {
       const address = config.contracts[contract]?.address;
       if (address === undefined) continue;
       addRoutes?.(api, deps, address, closing.signal);
@@ -104,6 +105,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const access = new ChainAccess(chain);
   const visitors = VisitorRpc.of("keeper", config.visitorRpc, clock);
   return {
+    chainId: chain.chainId,
     ask,
     request: access.request.bind(access),
     visitors,

@@ -31,6 +31,7 @@ import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { COUNCIL_ACCESS_MANAGER } from "../../../protocol/abi/councilAccessManager";
+import { FEE_HANDLERS, RAKE_HANDLERS } from "../handlers/revenueHandlers";
 import { ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
@@ -76,7 +77,11 @@ const CORE_CONTRACTS: Readonly<Record<string, IndexedContract>> = {
     naming: { gameId: "game" } satisfies Naming<GameRegistryAbi>,
   },
   GameRevenue: { abi: GAME_REVENUE },
-  GameEngine: { abi: GAME_ENGINE, naming: { sessionId: "session" } satisfies Naming<GameEngineAbi> },
+  GameEngine: {
+    abi: GAME_ENGINE,
+    handlers: RAKE_HANDLERS,
+    naming: { sessionId: "session" } satisfies Naming<GameEngineAbi>,
+  },
   GameAssets: {
     abi: GAME_ASSETS,
     naming: {
@@ -88,7 +93,11 @@ const CORE_CONTRACTS: Readonly<Record<string, IndexedContract>> = {
     } satisfies Naming<GameAssetsAbi>,
   },
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
-  Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS, naming: { id: "item" } satisfies Naming<MarketplaceAbi> },
+  Marketplace: {
+    abi: MARKETPLACE,
+    handlers: { ...MARKET_HANDLERS, ...FEE_HANDLERS },
+    naming: { id: "item" } satisfies Naming<MarketplaceAbi>,
+  },
   StateChannels: { abi: STATE_CHANNELS },
 };
 

@@ -11,6 +11,7 @@ import { conditionsOf } from "../queries/conditions";
 import { eventsOf } from "../queries/events";
 import { descending, valuesOf } from "../queries/entityPages";
 import { lanesOf } from "../queries/messages";
+import { unforwardedRevenueOf } from "../queries/revenue";
 import { rolesOf } from "../queries/roles";
 import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../../route";
@@ -161,6 +162,14 @@ export const ROUTES: readonly Route[] = [
     output: z.array(api.revenueSchema),
     handler: async ({ store }) =>
       [...(await store.entitiesUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+  }),
+  route({
+    path: "/revenue/unforwarded",
+    summary: "List the 50 games with the most unforwarded revenue for each contract and token, largest first",
+    cost: "shared",
+    input: {},
+    output: z.array(api.unforwardedRevenueSchema),
+    handler: ({ store }) => unforwardedRevenueOf(store),
   }),
   route({
     path: "/roles",

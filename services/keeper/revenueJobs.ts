@@ -1,0 +1,28 @@
+import { STUDIO_REVENUE } from "../../protocol/abi/studioRevenue";
+import type { UnforwardedRevenue } from "../../protocol/api/indexerApi";
+import type { KeeperJob } from "./job";
+import { RevenueKeeper, type Holding } from "./revenueKeeper";
+
+/** @param view The contract's function that returns the revenue of a game in a token. */
+function revenueJob(contract: UnforwardedRevenue["contract"], view: "rakeDue" | "feesOf"): KeeperJob {
+  return {
+    contract,
+    async open(deps, address) {
+      const holdingOf = ({ gameId, token }: UnforwardedRevenue): Holding => ({
+        token,
+        amountCall: { to: address, data: STUDIO_REVENUE.encodeFunctionData(view, [BigInt(gameId), token]) },
+        data: STUDIO_REVENUE.encodeFunctionData("creditRevenue", [BigInt(gameId), token]),
+      });
+      return new RevenueKeeper(deps, address, async (signal) => {
+        const rows = await deps.ask<readonly UnforwardedRevenue[]>("/revenue/unforwarded", signal);
+        return rows.filter((row) => row.contract === contract).map(holdingOf);
+      });
+    },
+  };
+}
+
+/** The jobs that forward the game revenue that the core contracts hold. */
+export const REVENUE_JOBS: readonly KeeperJob[] = [
+  revenueJob("GameEngine", "rakeDue"),
+  revenueJob("Marketplace", "feesOf"),
+];
