@@ -166,6 +166,8 @@ contract RollupVaultCampaign is LedgerCampaign {
         (vault.rollup, vault.cos, vault.repaid, vault.repaymentBps) = (_rollup, address(_token), SEQUENCER, 1_000);
         (vault.assets, vault.revenue) = (IGameAssets(address(_games)), IGameRevenue(address(_games)));
         vault.marketplace = IMarketplace(address(_games));
+        vault.bnbCap = type(uint128).max;
+        vault.cosCap = type(uint128).max;
         _vault = new RollupVault(authority, vault);
         _rollup.setVault(address(_vault));
         _rollup.setSequencer(SEQUENCER, true);

@@ -80,7 +80,17 @@ export async function deployVault(): Promise<VaultFixture> {
   let bank: RollupVault | undefined;
   const accounts = await ethers.getSigners();
   const fixture = await deployRollupFrom(accounts, PARAMS, async (rollup) => {
-    const start = { rollup, assets, revenue, marketplace, cos: gold, bnbCap: MAX_CAP, cosCap: MAX_CAP, repaid: REPAID, repaymentBps: REPAYMENT_BPS };
+    const start = {
+      rollup,
+      assets,
+      revenue,
+      marketplace,
+      cos: gold,
+      bnbCap: MAX_CAP,
+      cosCap: MAX_CAP,
+      repaid: REPAID,
+      repaymentBps: REPAYMENT_BPS,
+    };
     bank = await deploy<RollupVault>("RollupVault", [await manager.getAddress(), start]);
     return bank;
   });

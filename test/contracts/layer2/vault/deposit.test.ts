@@ -11,6 +11,7 @@ import {
   GAME,
   GOLD_ASSET,
   MANY,
+  MAX_CAP,
   REPAYMENT_BPS,
   SILVER_ASSET,
   deployVault,
@@ -34,7 +35,7 @@ describe("RollupVault: deposits", () => {
     it("reverts for whoever is not authorized", async () => {
       const { bank, payer } = await load(deployed);
       const caller = await payer.getAddress();
-      await expect(bank.connect(payer).listAsset(ZeroAddress))
+      await expect(bank.connect(payer).listAsset(ZeroAddress, MAX_CAP))
         .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
         .withArgs(caller);
     });
@@ -52,14 +53,16 @@ describe("RollupVault: deposits", () => {
         // The precompile of SHA-256 has no code, but answers each call with a word.
         toBeHex(2, 20),
       ]) {
-        await expect(bank.listAsset(token)).to.be.revertedWithCustomError(bank, "NotAToken").withArgs(token);
+        await expect(bank.listAsset(token, MAX_CAP)).to.be.revertedWithCustomError(bank, "NotAToken").withArgs(token);
       }
     });
 
     it("reverts for a token that has a number", async () => {
       const { bank, games } = await load(deployed);
       const gold = await games.gold.getAddress();
-      await expect(bank.listAsset(gold)).to.be.revertedWithCustomError(bank, "AssetListedAlready").withArgs(gold, 1);
+      await expect(bank.listAsset(gold, MAX_CAP))
+        .to.be.revertedWithCustomError(bank, "AssetListedAlready")
+        .withArgs(gold, 1);
     });
 
     it("numbers BNB 0, COS 1 and others as they come", async () => {
@@ -68,9 +71,90 @@ describe("RollupVault: deposits", () => {
       expect(await bank.tokenOf(BNB_ASSET)).to.equal(ZeroAddress);
       expect(await bank.tokenOf(GOLD_ASSET)).to.equal(await games.gold.getAddress());
       const token = await deploy<HostileERC20Mock>("HostileERC20Mock");
-      await expect(bank.listAsset(token)).to.emit(bank, "AssetListed").withArgs(3, token);
+      await expect(bank.listAsset(token, MAX_CAP)).to.emit(bank, "AssetListed").withArgs(3, token);
       expect(await bank.tokenOf(3)).to.equal(await token.getAddress());
       await expect(bank.tokenOf(4)).to.be.revertedWithCustomError(bank, "AssetNotListed").withArgs(4);
+    });
+  });
+
+  describe("deposit caps", () => {
+    it("gives a listed token the cap that it was listed with", async () => {
+      const { bank } = await load(deployed);
+      const token = await deploy<HostileERC20Mock>("HostileERC20Mock");
+      await expect(bank.listAsset(token, 77)).to.emit(bank, "DepositCapSet").withArgs(3, 77);
+      expect(await bank.depositCapOf(3)).to.equal(77);
+    });
+
+    it("reverts with AccessManagedUnauthorized if another account sets a cap", async () => {
+      const { bank, payer } = await load(deployed);
+      await expect(bank.connect(payer).setDepositCap(BNB_ASSET, 1))
+        .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
+        .withArgs(await payer.getAddress());
+    });
+
+    it("reverts with AssetNotListed if a cap is set for an unknown asset", async () => {
+      const { bank } = await load(deployed);
+      await expect(bank.setDepositCap(3, 1)).to.be.revertedWithCustomError(bank, "AssetNotListed").withArgs(3);
+    });
+
+    for (const [name, asset] of Object.entries({ BNB: BNB_ASSET, "a token": GOLD_ASSET })) {
+      it(`accepts ${name} up to its cap, and reverts with DepositCapExceeded above it [ROLLUP-16]`, async () => {
+        const { bank, bankOf } = await load(deployed);
+        await expect(bank.setDepositCap(asset, 100)).to.emit(bank, "DepositCapSet").withArgs(asset, 100);
+        await bankOf.deposit(asset, 60n, alice.address);
+        await expect(bankOf.deposit(asset, 41n, somebody(1).address))
+          .to.be.revertedWithCustomError(bank, "DepositCapExceeded")
+          .withArgs(asset, 101, 100);
+        await bankOf.deposit(asset, 40n, alice.address);
+        expect(await bank.heldOf(asset)).to.equal(100);
+      });
+    }
+
+    it("accepts other assets and items if one asset's cap is 0", async () => {
+      const { bank, bankOf, sword } = await load(deployed);
+      await bank.setDepositCap(BNB_ASSET, 0);
+      await bankOf.deposit(GOLD_ASSET, 5n, alice.address);
+      await bankOf.depositItems(sword, 2n, alice.address);
+      expect(await bank.heldOf(GOLD_ASSET)).to.equal(5);
+      expect(await bank.heldItemsOf(sword)).to.equal(2);
+    });
+  });
+
+  describe("stopDeposits and resumeDeposits", () => {
+    it("revert with AccessManagedUnauthorized if another account calls them", async () => {
+      const { bank, payer } = await load(deployed);
+      for (const name of ["stopDeposits", "resumeDeposits"] as const) {
+        await expect(bank.connect(payer)[name]())
+          .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
+          .withArgs(await payer.getAddress());
+      }
+    });
+
+    it("make every deposit revert with DepositsAreStopped until deposits are resumed [ROLLUP-16]", async () => {
+      const { bank, bankOf, sword } = await load(deployed);
+      const deposits = [
+        () => bankOf.deposit(BNB_ASSET, 1n, alice.address),
+        () => bankOf.deposit(GOLD_ASSET, 1n, alice.address),
+        () => bankOf.depositItems(sword, 1n, alice.address),
+        () => bankOf.depositAllowance(sword, 1n, alice.address),
+      ];
+      await expect(bank.stopDeposits()).to.emit(bank, "DepositsStoppedSet").withArgs(true);
+      expect(await bank.areDepositsStopped()).to.equal(true);
+      for (const send of deposits) await expect(send()).to.be.revertedWithCustomError(bank, "DepositsAreStopped");
+
+      await expect(bank.resumeDeposits()).to.emit(bank, "DepositsStoppedSet").withArgs(false);
+      expect(await bank.areDepositsStopped()).to.equal(false);
+      for (const send of deposits) await send();
+      expect(await bank.heldItemsOf(sword)).to.equal(2);
+    });
+
+    it("still lists games and items while deposits are stopped", async () => {
+      const { bank, bankOf, sword } = await load(deployed);
+      await bank.stopDeposits();
+      await bankOf.listGame(BNB_ASSET);
+      await bankOf.listItem(sword, BNB_ASSET);
+      expect(await bank.isListed(GAME, BNB_ASSET)).to.equal(true);
+      expect(await bank.isListed(sword, BNB_ASSET)).to.equal(true);
     });
   });
 
@@ -131,8 +215,8 @@ describe("RollupVault: deposits", () => {
       await bankOf.deposit(GOLD_ASSET, MANY, alice.address);
       const rest = UINT128 - MANY;
       await expect(bank.connect(payer).deposit(GOLD_ASSET, rest, alice.address, 0, { value: price }))
-        .to.be.revertedWithCustomError(bank, "DepositTooLarge")
-        .withArgs(UINT128, UINT128 - 1n);
+        .to.be.revertedWithCustomError(bank, "DepositCapExceeded")
+        .withArgs(GOLD_ASSET, UINT128, MAX_CAP);
       await bankOf.deposit(GOLD_ASSET, rest - 1n, alice.address);
       expect(await bank.heldOf(GOLD_ASSET)).to.equal(UINT128 - 1n);
     });
@@ -335,7 +419,7 @@ describe("RollupVault: deposits", () => {
     it("reverts where a rake would come in what the splitter does not divide", async () => {
       const { bank, games, payer, price } = await load(deployed);
       const token = await deploy<HostileERC20Mock>("HostileERC20Mock");
-      await bank.listAsset(token);
+      await bank.listAsset(token, MAX_CAP);
       await expect(bank.connect(payer).listGame(GAME, 3, { value: price }))
         .to.be.revertedWithCustomError(games.splitter, "TokenNotAllowed")
         .withArgs(await token.getAddress());
