@@ -79,6 +79,12 @@ const LOCAL_ROLLUP: Values = {
  */
 const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
 
+/**
+ * Sanity limit for a deposit cap. It is above the supply of BNB and of COS, so a larger value was probably entered in
+ * wei. It also keeps a cap within the 128 bits in which the vault stores it.
+ */
+const MAX_DEPOSIT_CAP = parseEther("1000000000000");
+
 /** `RollupVault.MAX_REPAYMENT_BPS` and `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
 const [MAX_REPAYMENT_BPS, MAX_L1_QUEUE_GAS_PRICE] = [2_000n, 1_000_000_000n];
 
@@ -129,6 +135,17 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
   if (repaymentBps > MAX_REPAYMENT_BPS) {
     throwInvalid("POSTING_REPAYMENT_BPS", `must be at most ${MAX_REPAYMENT_BPS} basis points, but is ${repaymentBps}.`);
   }
+  validateDepositCap("BNB", rollup.bnbDepositCap);
+  validateDepositCap("COS", rollup.cosDepositCap);
   if (sequencer !== undefined) accounts.require("SEQUENCER", sequencer);
   accounts.require("POSTING_RECEIVER", repaid);
+}
+
+function validateDepositCap(symbol: "BNB" | "COS", cap: bigint): void {
+  const key = `${symbol}_DEPOSIT_CAP` as const;
+  if (cap === 0n) throwInvalid(key, `must be above 0, or nobody could deposit ${symbol} to layer 2.`);
+  if (cap > MAX_DEPOSIT_CAP) {
+    const max = MAX_DEPOSIT_CAP / parseEther("1");
+    throwInvalid(key, `must be at most ${max} (in whole ${symbol}, not wei), but is ${cap / parseEther("1")}.`);
+  }
 }

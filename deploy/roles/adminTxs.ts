@@ -72,6 +72,8 @@ const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
     L1QueueGasPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
   },
   RollupVault: {
+    DepositCapSet: ({ asset, cap }) => ({ [`RollupVault deposit cap of asset ${asset}`]: cap }),
+    DepositsStoppedSet: ({ stopped }) => ({ "RollupVault deposits stopped": stopped }),
     PostingRepaymentSet: ({ receiver, shareBps }) => ({
       "RollupVault repays": receiver,
       "RollupVault share for posting": shareBps,

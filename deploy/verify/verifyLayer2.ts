@@ -48,9 +48,28 @@ export async function verifyLayer2(
     finding("RollupVault asset 1", COSToken?.address, await vault.tokenOf(1)),
     finding("RollupVault repays", repaid, receiver),
     finding("RollupVault share for posting", repaymentBps, shareBps),
+    finding("RollupVault deposits stopped", false, await vault.areDepositsStopped()),
+    ...(await verifyDepositCaps(vault, [parameters.rollup.bnbDepositCap, parameters.rollup.cosDepositCap])),
     finding("CertificateSlashing ROLLUP", Rollup?.address, await certificateSlashing.ROLLUP()),
     finding("CertificateSlashing REGISTRY", ValidatorRegistry?.address, await certificateSlashing.REGISTRY()),
   ];
+}
+
+/**
+ * Checks the deposit cap of every listed asset. `initial` has the caps of the assets that the deployment lists. Any other
+ * asset is reported until the admin transaction that listed it is imported.
+ */
+async function verifyDepositCaps(
+  vault: ContractTypes["RollupVault"],
+  initial: readonly bigint[],
+): Promise<readonly Finding[]> {
+  const count = await vault.assetCount();
+  const findings: Finding[] = [];
+  for (let asset = 0; asset < count; asset++) {
+    const cap = await vault.depositCapOf(asset);
+    findings.push(finding(`RollupVault deposit cap of asset ${asset}`, initial[asset] ?? "not listed", cap));
+  }
+  return findings;
 }
 
 /**

@@ -201,6 +201,8 @@ describe("deployment parameters of a live network", () => {
       openSeconds: 86_400n,
       rates: LIVE_RATES,
       l1QueueGasPrice: 100_000_000n,
+      bnbDepositCap: 100n * 10n ** 18n,
+      cosDepositCap: 1_000_000n * 10n ** 18n,
       sequencer: undefined,
       repaid: HOME.MULTISIG,
       repaymentBps: 500n,
@@ -221,6 +223,11 @@ describe("deployment parameters of a live network", () => {
       },
     );
     expect(parameters({}, "custom").rollup).to.equal(undefined);
+  });
+
+  it("read the deposit caps in whole tokens", () => {
+    const { rollup } = parameters({ BNB_DEPOSIT_CAP: "250", COS_DEPOSIT_CAP: "1000000000000" });
+    expect(rollup).to.include({ bnbDepositCap: 250n * 10n ** 18n, cosDepositCap: 10n ** 30n });
   });
 
   it("have no rates at which the recorded follower needs more than half of its time", () => {
@@ -339,6 +346,11 @@ describe("deployment parameters of a live network", () => {
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],
     ["no time to prove a batch false", "CHALLENGE_DAYS", { CHALLENGE_DAYS: "0" }],
     ["entries that nobody could pay", "L1_QUEUE_GAS_PRICE", { L1_QUEUE_GAS_PRICE: "1000000001" }],
+    ["a BNB deposit cap of 0", "BNB_DEPOSIT_CAP", { BNB_DEPOSIT_CAP: "0" }],
+    ["a COS deposit cap of 0", "COS_DEPOSIT_CAP", { COS_DEPOSIT_CAP: "0" }],
+    ["a BNB deposit cap in wei", "BNB_DEPOSIT_CAP", { BNB_DEPOSIT_CAP: `${10n ** 18n}` }],
+    ["a COS deposit cap just above the limit", "COS_DEPOSIT_CAP", { COS_DEPOSIT_CAP: "1000000000001" }],
+    ["a COS deposit cap above 128 bits", "COS_DEPOSIT_CAP", { COS_DEPOSIT_CAP: `${2n ** 128n}` }],
     ["a repayment beyond a fifth of the fees", "POSTING_REPAYMENT_BPS", { POSTING_REPAYMENT_BPS: "2001" }],
     ["the deployer as sequencer", "SEQUENCER", { SEQUENCER: DEPLOYER }],
     ["a well-known sequencer", "SEQUENCER", { SEQUENCER: DEV }],

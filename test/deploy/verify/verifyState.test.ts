@@ -375,6 +375,8 @@ describe("verifyState", () => {
         openSeconds: 1n,
         rates: { ...rollup.rates, segmentMicros: 1n },
         l1QueueGasPrice: 2n,
+        bnbDepositCap: 4n,
+        cosDepositCap: 5n,
         sequencer: guardian,
         repaid: guardian,
         repaymentBps: 3n,
@@ -393,7 +395,17 @@ describe("verifyState", () => {
       `sequencer ${rollup.sequencer}`,
       "RollupVault repays",
       "RollupVault share for posting",
+      "RollupVault deposit cap of asset 0",
+      "RollupVault deposit cap of asset 1",
     ]);
+  });
+
+  it("reports that the guardian has stopped deposits", async () => {
+    const { core: deployment } = await loadFixture(deployChains);
+    const guardian = await ethers.getSigner(deployment.parameters.guardian);
+    await deployment.rollup!.vault.connect(guardian).stopDeposits();
+    const found = await differences(deployment);
+    expect(found.map(({ subject }) => subject)).to.deep.equal(["RollupVault deposits stopped"]);
   });
 
   it("finds another first signer set than that of the parameters", async () => {
