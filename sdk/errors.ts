@@ -140,6 +140,10 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
     "the sequencer serves a different rollup or chain",
     "check that the sequencer URL and the deployment file are for the same rollup",
   ],
+  DEPOSIT_WOULD_FAIL: [
+    "the vault would reject the deposit, so nothing was sent",
+    "see `error`, `means`, `remedy` and `room` in the context",
+  ],
   SEQUENCER_UNAVAILABLE: [
     "the sequencer is not responding",
     "retry on the same L2Account, or force the transaction on layer 1 with `context.nonce`",

@@ -70,6 +70,7 @@ const CORE_MODULES = [
   "revenue/closeEpoch",
   "revenue/withdraw",
   "layer2/deposit",
+  "layer2/depositCap",
   "layer2/sale",
   "layer2/transfer",
   "layer2/withdraw",

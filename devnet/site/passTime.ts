@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { dataSlice, toBeHex, zeroPadValue } from "ethers";
-import { ASSET } from "../../sdk/layer2/rollupClient";
+import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains, type LocalNetwork } from "../network";
 
@@ -95,6 +95,11 @@ async function postBatch({ home }: LocalChains): Promise<void> {
   const { rollup, vault } = present(home.deployment.rollup);
   const faucet = home.account(ACCOUNTS.faucet);
   faucet.reset();
+  const client = new RollupClient(
+    { rollup: await rollup.getAddress(), vault: await vault.getAddress() },
+    home.provider,
+  );
+  await client.requireDeposit({ asset: ASSET.BNB, amount: 1n });
   const value = 1n + (await rollup.depositPrice());
   await (await vault.connect(faucet).deposit(ASSET.BNB, 1n, faucet, 0, { ...AMPLE_GAS, value })).wait();
   const { queueLength } = await rollup.head();

@@ -26,7 +26,15 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   ],
   ZeroDeposit: ["the deposit amount is zero", "deposit a positive amount"],
   DepositToNobody: ["the receiver is the zero address", "specify the account that will own the deposit on layer 2"],
-  DepositTooLarge: ["the deposit would exceed the maximum amount of this asset that layer 2 can hold", "deposit less"],
+  DepositsAreStopped: [
+    "deposits to layer 2 are stopped, but playing and withdrawals still work",
+    "try again after deposits have been resumed",
+  ],
+  DepositCapExceeded: [
+    "the deposit would exceed this asset's deposit cap, which all users of layer 2 share",
+    "deposit less, or try again after others have withdrawn or the cap has been raised",
+  ],
+  DepositTooLarge: ["the deposit would exceed the maximum amount of this item that layer 2 can hold", "deposit less"],
   WrongAmountReceived: [
     "the token amount received does not match the amount sent",
     "use a token without transfer fees",

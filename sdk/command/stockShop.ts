@@ -25,7 +25,7 @@ type Item = GameSource["items"][number];
  * set to its stock plus its quest rewards. Items always belong to the game's first version.
  */
 export async function stockShop(studio: Studio, versionId: number, { items, quests }: GameSource): Promise<void> {
-  const { server, network, provider, wallet, assets, contracts, say } = studio;
+  const { server, network, provider, wallet, say } = studio;
   if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
     throw new CommandError(
       `${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`,
@@ -36,15 +36,13 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   const account =
     (await layer2.account(wallet)) ??
     (await layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS)));
-  if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault])))
-    await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
   const marketOf = async (id: bigint) =>
     (await layer2.sequencer.marketsOf(id)).find(({ asset }) => asset === ASSET.BNB);
   let entry = -1n;
   for (const item of items) {
     const id = equipmentId(gameId, item.number);
     const held = await mint(studio, gameId, item, quests, uri.replace(/#.*/, ""));
-    if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
+    if (held > 0n) entry = await depositStock(studio, layer2, account, id, held);
     if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
   await waitFor(
@@ -70,6 +68,20 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   if (gameId === versionId) await defineQuests(studio, gameId, quests);
   else if (quests.length > 0) say("No quests were created, because only a game's first version can have them.");
   say(`The shop is at ${server.origin}/market/${gameId}`);
+}
+
+/** Deposits items to the studio's account, and approves the vault if necessary. Returns the L1 queue entry's number. */
+async function depositStock(
+  { assets, contracts, wallet }: Studio,
+  layer2: Layer2,
+  account: L2Account,
+  item: bigint,
+  amount: bigint,
+): Promise<bigint> {
+  await layer2.contracts.requireDeposit({ item, amount });
+  if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault])))
+    await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
+  return layer2.contracts.depositItems(wallet, item, amount, wallet.address, account.index);
 }
 
 /** Defines an item and mints its stock if necessary. Returns the wallet's balance of the item on layer 1. */

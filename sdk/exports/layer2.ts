@@ -18,6 +18,7 @@ export type { L2Venue } from "../layer2/l2Domain";
 export { keySigner, walletSigner } from "../layer2/l2Signer";
 export type { L2Signer } from "../layer2/l2Signer";
 export { ASSET, RollupClient } from "../layer2/rollupClient";
+export type { DepositCheck, PlannedDeposit } from "../layer2/checkDeposit";
 export { SequencerApi } from "../layer2/sequencerApi";
 export type { LeafEvidence, L2Leaf, L2Session, Receipt, ReceiptStatus } from "../layer2/sequencerApi";
 export { questEvidence } from "../layer2/questEvidence";

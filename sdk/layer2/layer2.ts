@@ -97,9 +97,11 @@ export class Layer2 {
    * @param asset The layer 2 asset ID. See `ASSET`.
    * @param amount The amount, in the asset's smallest unit.
    * @returns The account, once the sequencer has processed the deposit.
+   * @throws `DEPOSIT_WOULD_FAIL` if the vault is stopped or full. The wallet has then signed nothing.
    * @throws `UNKNOWN_L2_ACCOUNT` if no account of the wallet holds the amount after a first deposit.
    */
   async deposit(wallet: Signer, asset: number, amount: bigint, signal: AbortSignal): Promise<L2Account> {
+    await this.contracts.requireDeposit({ asset, amount });
     const before = await this.account(wallet, asset);
     const balance = before === undefined ? 0 : await balanceOf(before, asset);
     const entry = await this.contracts.deposit(wallet, asset, amount, await wallet.getAddress(), balance);

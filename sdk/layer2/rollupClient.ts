@@ -11,9 +11,11 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
+import { explainContractError } from "../chain/contractErrors";
 import { ROLLUP, type RollupAbi } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../errors";
+import { checkDeposit, type DepositCheck, type PlannedDeposit } from "./checkDeposit";
 import type { LeafEvidence } from "./sequencerApi";
 import { exitBytes, type Exit } from "./exit";
 import { hashing } from "./l2Domain";
@@ -33,7 +35,8 @@ export const ASSET = { BNB: 0, COS: 1 } as const;
  * current entry fee in case the fee rises, and the contract refunds the excess.
  *
  * Methods throw `CHAIN_REVERTED` if a contract reverts, `CHAIN_UNFUNDED` if the sender cannot pay for the transaction,
- * and `CHAIN_FAILED` if the RPC request fails. Amounts are in the asset's smallest unit.
+ * and `CHAIN_FAILED` if the RPC request fails. Deposits throw `DEPOSIT_WOULD_FAIL` if the vault is stopped or full.
+ * Amounts are in the asset's smallest unit.
  */
 export class RollupClient {
   private readonly vault: ContractClient<RollupVaultAbi>;
@@ -50,6 +53,26 @@ export class RollupClient {
   }
 
   /**
+   * Returns whether the vault would accept a deposit, and how much room is left. The guardian can stop all deposits, and
+   * each asset has a deposit cap that all users share. Call this before you ask the user to approve the vault.
+   *
+   * @throws `CHAIN_REVERTED` with `AssetNotListed` if the asset is unknown.
+   */
+  async checkDeposit(deposit: PlannedDeposit): Promise<DepositCheck> {
+    // Without this call, an unknown asset would look like one whose cap is 0.
+    if ("asset" in deposit) await this.vault.read("tokenOf", [deposit.asset]);
+    return checkDeposit(this.vault, deposit);
+  }
+
+  /** Like `checkDeposit`, but throws `DEPOSIT_WOULD_FAIL` if the vault would reject the deposit. */
+  async requireDeposit(deposit: PlannedDeposit): Promise<void> {
+    const { error, room } = await this.checkDeposit(deposit);
+    if (error === undefined) return;
+    const explanation = explainContractError(error);
+    throw new SdkError("DEPOSIT_WOULD_FAIL", { context: { error, room, message: explanation?.means, ...explanation } });
+  }
+
+  /**
    * Deposits BNB or a token to layer 2. Approve the vault first if the asset is a token. The deposit is credited by the
    * batch that processes its queue entry.
    *
@@ -59,6 +82,7 @@ export class RollupClient {
    * @returns The number of the L1 queue entry.
    */
   async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
+    await this.requireDeposit({ asset, amount });
     const token = await this.vault.read("tokenOf", [asset]);
     const args = [asset, amount, await this.addressOf(to), balance] as const;
     return this.enqueue(sender, "deposit", args, "Deposited", token === ZeroAddress ? amount : 0n);
@@ -72,6 +96,7 @@ export class RollupClient {
    * @returns The number of the L1 queue entry.
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
+    await this.requireDeposit({ item: id, amount });
     return this.enqueue(sender, "depositItems", [id, amount, await this.addressOf(to), account], "ItemDeposited");
   }
 
@@ -82,6 +107,7 @@ export class RollupClient {
    * @returns The number of the L1 queue entry.
    */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
+    await this.requireDeposit({ item: id, amount });
     return this.enqueue(
       sender,
       "depositAllowance",

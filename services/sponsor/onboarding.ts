@@ -10,6 +10,7 @@ import { isRetriable } from "../../runtime/errors";
 import { ClientCounter } from "../../runtime/http/clientLimits";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
+import { checkDeposit, type DepositCheck, type VaultReader } from "../../sdk/layer2/checkDeposit";
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
 import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
@@ -87,6 +88,8 @@ export class Onboarding {
    * may have dropped it.
    */
   private refill: { readonly day: bigint; readonly checkAt: number } | undefined;
+  /** Why the vault would have rejected the last refill, and the monotonic time at which to check it again. */
+  private blocked: { readonly error: DepositCheck["error"]; readonly checkAt: number } | undefined;
 
   constructor(
     private readonly deps: SponsorDeps,
@@ -104,6 +107,11 @@ export class Onboarding {
   /** Throws an error that explains the fix if the sponsor's layer 2 balance is too low to open an account. */
   check(): void {
     if ((this.purse?.balance?.amount ?? 0n) > 0n) return;
+    if (this.blocked !== undefined) {
+      throw new Error(
+        `the sponsor's layer 2 balance is empty, and the vault rejects deposits with ${this.blocked.error}. It is refilled once the vault accepts them`,
+      );
+    }
     const { address, reserve } = this.deps.account;
     const needed = formatEther(this.fullPurse + reserve);
     throw new Error(
@@ -183,10 +191,23 @@ export class Onboarding {
     const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
     const amount = this.fullPurse - held;
     if (amount <= held || amount > (await account.spare(signal))) return;
+    if (!(await this.vaultAccepts(amount, signal))) return;
     const deposit = [ASSET.BNB, amount, account.address, index] as const;
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
     this.refill = { day, checkAt: this.refill?.day === day ? Infinity : clock.monotonic() + PURSE_MS };
     log.info({ day }, "sponsor's layer 2 balance refilled");
+  }
+
+  /** Returns true if the vault would accept a refill. After a rejection, it is not asked again for `PURSE_MS`. */
+  private async vaultAccepts(amount: bigint, signal: AbortSignal): Promise<boolean> {
+    const { account, config, clock, log } = this.deps;
+    if (this.blocked !== undefined && clock.monotonic() < this.blocked.checkAt) return false;
+    const vault: VaultReader = { read: (name, args) => account.view(ROLLUP_VAULT, config.vault, name, args, signal) };
+    const { error, room } = await checkDeposit(vault, { asset: ASSET.BNB, amount });
+    if (error !== undefined && error !== this.blocked?.error)
+      log.warn({ reason: error, amountWei: amount, roomWei: room }, "vault does not accept the sponsor's deposit");
+    this.blocked = error === undefined ? undefined : { error, checkAt: clock.monotonic() + PURSE_MS };
+    return error === undefined;
   }
 
   /**

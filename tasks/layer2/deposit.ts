@@ -3,6 +3,7 @@ import { task } from "hardhat/config";
 import { allowPayment } from "../transactions/allowance";
 import { openSession, type Session } from "../session";
 import { parseWhole } from "../parseValues";
+import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import {
   balancesIn,
@@ -17,7 +18,7 @@ import {
   withSequencer,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
-import { arrival, enqueue, vaultCall } from "./queue";
+import { arrival, checkAssetDeposit, enqueue, vaultCall } from "./queue";
 
 interface DepositArgs extends SequencerArgs {
   readonly asset: string;
@@ -52,6 +53,7 @@ withAsset(
     const wait = parseWhole("wait", args.wait);
     const own = (await session.signer()).address;
     const to = args.to === undefined ? own : await session.account("to", args.to);
+    await requireRoom(session, layer2, asset, amount);
 
     const [known] = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number);
     const into = known?.index ?? (to === own ? await openOwnBalance(session, layer2, asset) : 0);
@@ -76,6 +78,17 @@ withAsset(
     if (balance?.kind === "Balance") session.say(`  balance ${balance.index} on layer 2 has ${show(balance.amount)}`);
     return { entry, balance: balance?.index };
   });
+
+/** Throws if the guardian has stopped deposits, or if the deposit would exceed the asset's cap. */
+async function requireRoom(session: Session, { contracts }: Layer2, asset: Asset, amount: bigint): Promise<void> {
+  const { error, room } = await checkAssetDeposit(session, contracts, asset.number, amount);
+  if (error === undefined) return;
+  const reason =
+    error === "DepositsAreStopped"
+      ? "the guardian has stopped all deposits. Withdrawals still work. Try again after deposits have been resumed"
+      : `the deposit cap leaves room for only ${asset.show(room)}. layer2:deposit-cap shows the caps`;
+  throw new TaskError(`Cannot deposit ${asset.show(amount)} because ${reason}. (${error})`);
+}
 
 /**
  * Creates a balance in `asset` for the signer's layer 2 account, and returns its leaf index. Returns 0 if the signer

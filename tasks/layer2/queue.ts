@@ -6,6 +6,9 @@ import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Session } from "../session";
 import { submit, eventIn, type Call } from "../transactions/submit";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { ContractClient } from "../../sdk/chain/contractClient";
+import { checkDeposit, type DepositCheck } from "../../sdk/layer2/checkDeposit";
 import { onLayer2 } from "./onLayer2";
 
 const POLL_MS = 500;
@@ -25,6 +28,17 @@ export interface EntryCall extends Call {
 export async function vaultCall({ rollup, vault }: RollupContracts, data: string, amount = 0n): Promise<EntryCall> {
   const price = await rollup.depositPrice();
   return { to: await vault.getAddress(), data, value: amount + PRICE_MARGIN * price, price };
+}
+
+/** Checks a deposit of a listed asset against the guardian's stop and the asset's deposit cap. */
+export async function checkAssetDeposit(
+  session: Session,
+  { vault }: RollupContracts,
+  asset: number,
+  amount: bigint,
+): Promise<DepositCheck> {
+  const reader = new ContractClient(await vault.getAddress(), ROLLUP_VAULT, session.provider);
+  return onLayer2(() => checkDeposit(reader, { asset, amount }));
 }
 
 /** Sends a call that adds an entry to the L1 queue, and returns the entry's number. */

@@ -57,6 +57,7 @@ withCommonParams(
       say(`  final from ${formatTime(head.postedAt + window)}; layer 2 time is ${formatTime(head.time)}`);
       if (!head.frozen) say(`  if no further batch is posted, any bonded account can post from ${formatTime(opensAt)}`);
     }
+    if (await vault.areDepositsStopped()) say("  the guardian has stopped all deposits; withdrawals still work");
     say(`  L1 queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
     say(`  an entry costs ${formatEther(price)} BNB; the price rises when the backlog exceeds one minute`);
 

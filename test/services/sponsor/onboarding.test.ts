@@ -19,6 +19,11 @@ const FUNDS = 10n ** 18n;
 const DAY_MS = 86_400_000;
 const funded = (use: (scene: Scene) => Promise<void>) => withScene(() => undefined, FUNDS, use);
 
+/** The results of the view functions that the sponsor calls before a deposit. */
+const OPEN_VAULT = { areDepositsStopped: false, depositCapOf: 100n * FUNDS, heldOf: 0n, depositPrice: 1n };
+type VaultState = typeof OPEN_VAULT;
+const viewOf = (vault: VaultState) => async (_abi: unknown, _to: string, name: keyof VaultState) => vault[name];
+
 describe("The sponsor's guests", () => {
   const config = { ...sponsorSettings.parse({}), games: [], stake: 1_000n };
   let now = 0;
@@ -178,7 +183,7 @@ describe("The sponsor's guests", () => {
     const deps = {
       ...{ config, budget: { day: 3n }, clock: { monotonic: () => now }, log: { info() {} } },
       ...{ runner: { between: async () => true }, sequencer: { accountsOf: async () => [] } },
-      account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: async () => 1n },
+      account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: viewOf(OPEN_VAULT) },
     };
     const onboarding = new Onboarding(deps as unknown as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
     await onboarding.watch();
@@ -192,6 +197,42 @@ describe("The sponsor's guests", () => {
       ["purse 3", "purse 3"],
     ]);
   });
+
+  for (const [error, change] of [
+    ["DepositsAreStopped", { areDepositsStopped: true }],
+    ["DepositCapExceeded", { heldOf: OPEN_VAULT.depositCapOf }],
+  ] as const) {
+    it(`get a purse only after the vault has stopped rejecting deposits with ${error}`, async () => {
+      const vault = { ...OPEN_VAULT, ...change };
+      const keys: string[] = [];
+      const warnings: unknown[] = [];
+      const send = async (key: string) => ({ known: keys.push(key) > 1, outcome: { succeeded: true } });
+      const deps: unknown = {
+        config,
+        budget: { day: 3n },
+        clock: { monotonic: () => now },
+        log: { info() {}, warn: ({ reason }: { reason: string }) => warnings.push(reason) },
+        runner: { between: async () => true },
+        sequencer: { accountsOf: async () => [] },
+        account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: viewOf(vault) },
+      };
+      const onboarding = new Onboarding(deps as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
+      const stepAt = (ms: number) => {
+        now = ms;
+        return onboarding.step(new AbortController().signal);
+      };
+      await onboarding.watch();
+      for (const ms of [0, 1_000, 30_000]) await stepAt(ms);
+      expect(warnings).to.deep.equal([error]);
+      expect(() => onboarding.check()).to.throw(error);
+
+      Object.assign(vault, OPEN_VAULT);
+      await stepAt(31_000);
+      expect(keys).to.deep.equal([]);
+      await stepAt(60_000);
+      expect(keys).to.deep.equal(["purse 3"]);
+    });
+  }
 
   it("have a new limit on the next day", async () => {
     const db = await openTables(openSqlite(":memory:"));

@@ -7,6 +7,7 @@ import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
 import { SequencerApi, type LeafEvidence, type L2Holder, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import type { Deposit } from "../../../tasks/layer2/deposit";
+import type { DepositCap } from "../../../tasks/layer2/depositCap";
 import type { L2Table } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
@@ -111,7 +112,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", asset: "NONE" })).to.contain("NONE");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", wait: "long" })).to.contain("--wait");
-      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain(
+      expect(await rejected("layer2:deposit", ALICE, { amount: "500000" })).to.contain(
         "insufficient funds for the gas and the value",
       );
       expect(await rejected("layer2:deposit", "99", { amount: "1" })).to.contain("--from 99");
@@ -456,6 +457,55 @@ describe("tasks of layer 2", () => {
       expect(await run(fixture.file, "layer2:status", { from: `0x${"11".repeat(20)}` })).to.include({ frozen: false });
       expect(await rejected("layer2:status", ALICE, { poster: "me" })).to.contain("--poster me");
       expect(await rejected("layer2:status", ALICE, { sequencer: "here" })).to.contain("--sequencer here");
+    });
+  });
+
+  describe("layer2:deposit-cap, and a vault that is full or stopped", () => {
+    /** Runs a task of the multisig twice, to schedule its call and to execute it after the delay. */
+    async function afterDelay(name: string, args: Args): Promise<void> {
+      const from = fixture.deployment.parameters.multisig;
+      await run(fixture.file, name, { from, ...args });
+      await time.increase(fixture.deployment.parameters.delays.timelock);
+      expect(await run(fixture.file, name, { from, ...args })).to.include({ outcome: "executed" });
+    }
+    const caps = (args: Args = {}) => run<readonly DepositCap[]>(fixture.file, "layer2:deposit-cap", args);
+
+    it("shows the cap of every asset, and rejects a cap that has no asset or exceeds 128 bits", async () => {
+      const { bnbDepositCap, cosDepositCap } = fixture.deployment.parameters.rollup!;
+      expect((await caps()).map(({ cap }) => cap)).to.deep.equal([bnbDepositCap, cosDepositCap]);
+      expect(await errorMessageOf(caps({ cap: "1" }))).to.contain("--asset");
+      expect(await errorMessageOf(caps({ asset: "BNB", cap: `${10n ** 21n}` }))).to.contain("--cap");
+    });
+
+    it("sets a cap, above which a deposit is rejected before its approval", async () => {
+      await afterDelay("layer2:deposit-cap", { asset: "COS", cap: "7" });
+      const cap = parseEther("7");
+      const held = await vault.heldOf(1);
+      const room = cap - held;
+      expect(await caps({ asset: "COS" })).to.deep.equal([{ asset: 1, cap, held, room }]);
+      expect(await client.checkDeposit({ asset: 1, amount: room })).to.deep.equal({ error: undefined, room });
+
+      const alice = accounts[Number(ALICE)]!;
+      const nonce = await alice.getNonce();
+      expect(await rejected("layer2:deposit", ALICE, { asset: "COS", amount: "8" })).to.contain("DepositCapExceeded");
+      const failure = await client.deposit(alice, 1, room + 1n, await address(ALICE)).catch((error) => error);
+      expect(failure).to.include({ code: "DEPOSIT_WOULD_FAIL" });
+      expect(failure.context).to.include({ error: "DepositCapExceeded", room });
+      expect(await alice.getNonce()).to.equal(nonce);
+    });
+
+    it("rejects deposits from when role:call stops them until it resumes them", async () => {
+      await run(fixture.file, "role:call", { from: fixture.deployment.parameters.guardian, function: "stopDeposits" });
+      expect((await caps()).map(({ room }) => room)).to.deep.equal([0n, 0n]);
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1" })).to.contain("DepositsAreStopped");
+      for (const name of ["depositItems", "depositAllowance"] as const) {
+        const failure = await client[name](accounts[0]!, 1n, 1n, await address(ALICE)).catch((error) => error);
+        expect(failure).to.include({ code: "DEPOSIT_WOULD_FAIL" });
+      }
+      await afterDelay("role:call", { function: "resumeDeposits" });
+      const held = await vault.heldOf(0);
+      await ask("layer2:deposit", ALICE, { amount: "1", wait: "0" });
+      expect(await vault.heldOf(0)).to.equal(held + parseEther("1"));
     });
   });
 

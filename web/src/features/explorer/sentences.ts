@@ -201,6 +201,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   OwedItemsWithdrawn: "{owner} withdrew {amount_items}",
   FeesClaimed: "Game {gameId} received {amount_asset} in fees from layer 2",
   AssetListed: "{token} was listed for layer 2",
+  DepositCapSet: "The deposit cap of layer 2 was set to {cap_asset}",
+  DepositsStoppedSet: "Deposits to layer 2 were stopped or resumed",
   GameListed: "Game {gameId} was listed for layer 2",
   GameClosed: "Game {gameId} was delisted from layer 2",
   GameReopened: "Game {gameId} was listed for layer 2",

@@ -5,6 +5,7 @@ import { after } from "../../../../sdk/site/layer1";
 import { ServerError } from "../../../../sdk/site/server";
 import { tryGift } from "../../../../sdk/site/sponsor";
 import { UserFacingError } from "../../ui/userFacingError";
+import { requireItemRoom } from "../../chain/depositRoom";
 import { nativeTokenOf } from "../../chain/site";
 import { requireGas, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
@@ -141,6 +142,7 @@ async function approveItems(user: ConnectedAccount, operator: string, label: str
 export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = user;
   const vault = vaultOf(site);
+  await requireItemRoom(site, id, amount);
   await requireDepositor(user);
   const [[balance], fee, gasPrice] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),

@@ -9,6 +9,7 @@ import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
 import { amountText, amountTextUp, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
+import { checkTokenDeposit, depositLimitText } from "../../chain/depositRoom";
 import { depositFee } from "../../chain/layer2";
 import { deposit } from "./deposit";
 import { t } from "../../ui/language";
@@ -26,9 +27,15 @@ interface DepositProps extends AccountProps {
 export function DepositForm({ user, token, receiver = user.address }: DepositProps) {
   const { site, address } = user;
   const [typed, { route }] = [useSignal(""), useLocation()];
-  const read = () => Promise.all([depositFee(site), balanceOf(token, address), site.home.rpc("eth_gasPrice")]);
+  const read = () =>
+    Promise.all([
+      depositFee(site),
+      balanceOf(token, address),
+      site.home.rpc("eth_gasPrice"),
+      checkTokenDeposit(site, token, 1n),
+    ]);
   const query = useCachedQuery(`deposit ${token.address} ${address}`, read, { topics: [address] });
-  const [fee, held = undefined, gasPrice = "0"] = query.value ?? [];
+  const [fee, held = undefined, gasPrice = "0", limit = undefined] = query.value ?? [];
   const reserved = token.asset === 0 ? (fee ?? 0n) + RESERVED_GAS * BigInt(gasPrice) : 0n;
   const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
@@ -46,9 +53,12 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
-  const max = held !== undefined && held > reserved ? held - reserved : 0n;
+  const available = held !== undefined && held > reserved ? held - reserved : 0n;
+  const isLimited = limit !== undefined && (limit.error !== undefined || limit.room < available);
+  const max = isLimited ? limit.room : available;
   return (
     <ActionForm look="primary" clears={typed} label={label} action={action}>
+      {isLimited && <p class="note">{depositLimitText(limit, token)}</p>}
       <AmountField label={t("Amount")} value={typed} unit={token} held={held} max={max} />
       <Terms
         of={{

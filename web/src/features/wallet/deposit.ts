@@ -1,4 +1,5 @@
 import { ZeroAddress } from "ethers";
+import { requireDepositRoom } from "../../chain/depositRoom";
 import { Journal } from "../../chain/journal";
 import {
   accountsOf,
@@ -22,6 +23,7 @@ const challengeText = ({ network }: Site): string => durationText(BigInt(network
  * Deposits funds to layer 2. Only the native token may be deposited for an owner other than the connected account.
  * @param fee The maximum fee, as it was shown to the user.
  * @throws `RollupNotLaunched` if the rollup has not launched yet.
+ * @throws `DepositsAreStopped` or `DepositCapExceeded` if the vault is stopped or full. Nothing has been signed then.
  */
 export async function deposit(
   user: ConnectedAccount,
@@ -34,6 +36,7 @@ export async function deposit(
   // Check for the launch before querying the sequencer, which may not be running yet, and before approving a token.
   const head = await rollupOf(site).read("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
+  await requireDepositRoom(site, token, amount);
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
   // Offering a withdrawal to cover a deposit would only move the same funds back and forth.

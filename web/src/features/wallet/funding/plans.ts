@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { getNativeBalance } from "../../../chain/chain";
+import { requireDepositRoom } from "../../../chain/depositRoom";
 import { accountsOf, balancesIn, depositFee, partsOf, totalOf, type Balance } from "../../../chain/layer2";
 import type { Position } from "../../../chain/position";
 import type { Shortfall } from "../../../chain/shortfall";
@@ -119,7 +120,10 @@ const waitingPlan = ({ verb }: Context, run: Plan["run"]): Plan => ({
   run,
 });
 
-/** Returns a plan that deposits the missing amount from the home chain to the game balance. */
+/**
+ * Returns a plan that deposits the missing amount from the home chain to the game balance. Throws an explanation if the
+ * vault is stopped or full.
+ */
 async function depositPlan(context: Context, { token, amount, held }: Target): Promise<Plan | undefined> {
   const { user, verb, gasPrice, pending } = context;
   const { site, address } = user;
@@ -136,10 +140,14 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
   };
   const lacks = amount - held - sumIn(pending, token);
   if (lacks <= 0n) return waitingPlan(context, wait);
-  const [onChain, fee] = await Promise.all([balanceOf(token, address), depositFee(site)]);
+  const [onChain, fee, room] = await Promise.all([
+    balanceOf(token, address),
+    depositFee(site),
+    requireDepositRoom(site, token, lacks),
+  ]);
   const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
   const available = token.address === ZeroAddress ? onChain - fee - wei : onChain;
-  const moved = [roundUp(lacks, token), lacks].find((each) => each <= available);
+  const moved = [roundUp(lacks, token), lacks].find((each) => each <= available && each <= room);
   if (moved === undefined) return undefined;
   return {
     terms: {
