@@ -8,6 +8,9 @@ import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { assetsOn } from "../../web/src/features/wallet/assets";
 import { delegation } from "../../web/src/features/earn/delegations";
 import { deposit } from "../../web/src/features/wallet/deposit";
+import { bringIn } from "../../web/src/features/market/trade";
+import { plansFor } from "../../web/src/features/wallet/funding/plans";
+import { requireDepositRoom } from "../../web/src/chain/depositRoom";
 import { depositFee } from "../../web/src/chain/layer2";
 import type { Token } from "../../web/src/chain/site";
 import { assetsOnLayer2 } from "../../web/src/features/wallet/layer2Assets";
@@ -571,6 +574,31 @@ describe("A holder, by the pages' code", () => {
     const { site } = scene;
     const sent = deposit(user, site.tokens[0] as Token, 1n, await depositFee(site));
     expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched" });
+  });
+
+  it("is told that deposits are stopped before an item's approval, and is offered no deposit", async () => {
+    const { site } = scene;
+    const { guardian } = await parts();
+    const vault = await ethers.getContractAt("RollupVault", site.addressOf("RollupVault"), guardian);
+    await vault.stopDeposits();
+    const nonce = await ethers.provider.getTransactionCount(user.address);
+    expect(await codeOf(bringIn(user, 1n, 1n, "Sword"))).to.equal("DepositsAreStopped");
+
+    const pending = { batch: "1", nextLeaf: 1, queue: "0", transactions: 0 };
+    const progress = { pending, sealed: "0", posted: "0", certified: "0", final: "0" };
+    const info = { chainId: "31337", rollup: ZeroAddress, mode: "calldata", fastStakes: [], ...progress };
+    scene.script.sequencer = { rollup: info };
+    const shortfall = { token: site.tokens[0] as Token, amount: 1n, held: 0n, isLayer2: true, message: "" } as const;
+    expect(await codeOf(plansFor(user, shortfall))).to.equal("DepositsAreStopped");
+    expect(await ethers.provider.getTransactionCount(user.address)).to.equal(nonce);
+  });
+
+  it("is told that a deposit above the cap would fail", async () => {
+    const { site } = scene;
+    const token = site.tokens[0] as Token;
+    const cap = await requireDepositRoom(site, token, 1n);
+    expect(await requireDepositRoom(site, token, cap)).to.equal(cap);
+    expect(await codeOf(requireDepositRoom(site, token, cap + 1n))).to.equal("DepositCapExceeded");
   });
 
   it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {
