@@ -4,8 +4,8 @@ pragma solidity 0.8.30;
 /// @title Access manager with a security council
 /// @notice Extends OpenZeppelin's `AccessManager` with a security council: one account that can cancel any scheduled
 /// call, including those of `ADMIN`, can suspend an account from scheduling calls, and can revoke a guardian
-/// immediately. The council has no role, so it cannot call a restricted function or grant anything. Its power ends after
-/// `COUNCIL_TERM_SECONDS` unless `ADMIN` appoints it again.
+/// immediately. The council has no role, so it cannot call a restricted function or grant anything. Its power ends
+/// after `COUNCIL_TERM_SECONDS` unless `ADMIN` appoints it again.
 /// @dev A veto must not be easier to evade than to use. The size of a scheduled call is therefore limited, so that
 /// `cancel` always fits in a transaction, and `cancelAll` cancels any number of calls at a constant cost.
 interface ICouncilAccessManager {
@@ -44,13 +44,13 @@ interface ICouncilAccessManager {
     /// @notice Cancels every call that `account` has scheduled, and prevents it from scheduling more. The suspension
     /// lasts for `SUSPENSION_SECONDS` from now, but not beyond the council's term. Call it again to renew it. Only the
     /// active council can call this.
-    /// @dev This has the effect of cancelling each new call of `account`, which the council could do anyway. Roles that
-    /// act without a delay are not affected, so the council cannot disable a contract or the automatic pause. Reverts
-    /// with `NotActiveCouncil` for any other account.
+    /// @dev This has the effect of cancelling each new call of `account`, which the council could do anyway. Calls that
+    /// need no delay, including `cancel`, are not affected, so the council cannot disable a contract or the automatic
+    /// pause. Reverts with `NotActiveCouncil` for any other account.
     function suspend(address account) external;
 
-    /// @notice Ends the suspension of `account`. The calls that it cancelled stay cancelled. Only the active council can
-    /// call this.
+    /// @notice Ends the suspension of `account`. The calls that it cancelled stay cancelled. Only the active council
+    /// can call this.
     /// @dev Reverts with `NotActiveCouncil` for any other account.
     function liftSuspension(address account) external;
 

@@ -33,6 +33,8 @@ contract GameQuests is IGameQuests {
         address definer;
         uint40 since;
         uint32 claimed;
+        // The developer of the quest's game when the quest was defined.
+        address developer;
     }
 
     /// @inheritdoc IGameQuests
@@ -131,7 +133,13 @@ contract GameQuests is IGameQuests {
         uint256 sessions = terms.played > terms.won ? terms.played : terms.won;
         if (sessions > MAX_SESSIONS) revert QuestTooLong(sessions, MAX_SESSIONS);
         questId = ++questCount;
-        _quests[questId] = Quest({terms: terms, definer: msg.sender, since: uint40(block.timestamp), claimed: 0});
+        _quests[questId] = Quest({
+            terms: terms,
+            definer: msg.sender,
+            since: uint40(block.timestamp),
+            claimed: 0,
+            developer: REGISTRY.gameOf(terms.gameId).developer
+        });
         emit QuestDefined(questId, terms.gameId, msg.sender, terms);
     }
 
@@ -144,12 +152,7 @@ contract GameQuests is IGameQuests {
         if (hasClaimed[questId][account]) revert QuestClaimedAlready(questId, account);
         if (quest.claimed == terms.claims) revert QuestExhausted(questId);
         _requireNotRetired(terms.gameId);
-        // The quest's definer must still be authorized for both games. Otherwise a removed game operator or a former
-        // developer could keep minting through its quests.
-        if (
-            !REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer) ||
-            !REGISTRY.isDeveloperOrOperator(AssetId.gameOf(terms.item), quest.definer)
-        ) revert QuestDefinerGone(questId, quest.definer);
+        if (!_isAuthorized(quest)) revert QuestDefinerGone(questId, quest.definer);
         _requireSessions(account, terms, quest.since, sessionIds);
         _requireAchievements(account, terms, quest.since);
 
@@ -263,6 +266,18 @@ contract GameQuests is IGameQuests {
             if (bits & 1 != 0 && earned < since) revert AchievementMissing(bit, earned, since);
             bits >>= 1;
         }
+    }
+
+    /// @dev Returns true if the quest's definer is still authorized for the quest's game and for the reward's game.
+    /// Otherwise a removed game operator or a former developer could keep minting through its quests. A transfer of the
+    /// quest's game also ends the quest, because the new developer could appoint the definer as an operator without its
+    /// consent, and then grant itself the rewards.
+    function _isAuthorized(Quest storage quest) private view returns (bool) {
+        uint256 gameId = quest.terms.gameId;
+        return
+            REGISTRY.gameOf(gameId).developer == quest.developer &&
+            REGISTRY.isDeveloperOrOperator(gameId, quest.definer) &&
+            REGISTRY.isDeveloperOrOperator(AssetId.gameOf(quest.terms.item), quest.definer);
     }
 
     /// @dev Reverts if the developer or the guardian has retired the game. Its rules may be faulty, so their results

@@ -80,7 +80,7 @@ interface IGameQuests {
     /// @notice The maximum number of players have already claimed the quest.
     error QuestExhausted(uint256 questId);
     /// @notice The account that defined the quest is no longer the developer or an operator of the quest's game, or of
-    /// the game to which the reward belongs.
+    /// the game to which the reward belongs, or the quest's game has been transferred to another developer.
     error QuestDefinerGone(uint256 questId, address definer);
     /// @notice The account has already claimed this quest.
     error QuestClaimedAlready(uint256 questId, address account);
@@ -131,8 +131,8 @@ interface IGameQuests {
     /// account and quest.
     /// @dev Reverts with `UnknownQuest`, `QuestEndPassed`, `QuestClaimedAlready`, `QuestExhausted`,
     /// `GameIsRetired` or `QuestDefinerGone` if the quest is not available. Reverts with `SessionNotCounted`,
-    /// `QuestNotFulfilled` or `AchievementMissing` if its requirements are not met. It also reverts if the reward cannot
-    /// be minted, for example because the item's cap is reached.
+    /// `QuestNotFulfilled` or `AchievementMissing` if its requirements are not met. It also reverts if the reward
+    /// cannot be minted, for example because the item's cap is reached.
     /// @param sessionIds IDs of the account's sessions that ended since the quest was defined, in ascending order.
     /// The list can have at most `MAX_SESSIONS` entries.
     function claimQuest(uint256 questId, address account, uint256[] calldata sessionIds) external;

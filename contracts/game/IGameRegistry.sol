@@ -124,10 +124,10 @@ interface IGameRegistry {
     /// @dev Reverts with `GameIsRetired` if the developer has already retired the game.
     function retire(uint256 gameId) external;
 
-    /// @notice Retires a game that harms its players, until `reinstate` is called. This has the effects of `retire`, and
-    /// also prevents the game's items from being defined or minted. Requires the `GUARDIAN` role.
-    /// @dev It also works for a game that its developer has retired. Reverts with `UnknownGame`, or with `GameIsRetired`
-    /// if the guardian has already retired the game.
+    /// @notice Retires a game that harms its players, until `reinstate` is called. This has the effects of `retire`,
+    /// and also prevents the game's items from being defined or minted. Requires the `GUARDIAN` role.
+    /// @dev It also works for a game that its developer has retired. Reverts with `UnknownGame`, or with
+    /// `GameIsRetired` if the guardian has already retired the game.
     function retireUnsafe(uint256 gameId) external;
 
     /// @notice Reverses `retireUnsafe`. The game's items can be minted again, and it accepts new sessions and channels
@@ -164,8 +164,8 @@ interface IGameRegistry {
     /// @notice Returns a game's developer and revenue split. Reverts with `UnknownGame` for an unknown ID.
     function sharesOf(uint256 gameId) external view returns (Shares memory);
 
-    /// @notice Returns true if the guardian has retired the game and it has not been reinstated. The game's items cannot
-    /// be defined or minted in this state.
+    /// @notice Returns true if the guardian has retired the game and it has not been reinstated. The game's items
+    /// cannot be defined or minted in this state.
     function isRetiredByGuardian(uint256 gameId) external view returns (bool);
 
     /// @notice Returns the account to which a game is offered, or the zero address if there is no pending offer.

@@ -272,8 +272,9 @@ interface IRollup is IPayouts {
     /// @notice Records that at least two thirds of the validators of a gateway epoch re-executed and approved a
     /// canonical batch and all of its ancestors. This is not finality and does not shorten the challenge window. Anyone
     /// can call this.
-    /// @dev Reverts with `EpochNotAccountable` unless the validator registry published the epoch and none of its keys is
-    /// slashed. Also reverts with `NotCanonical`, `CertificateFromOldEpoch`, or one of the signature errors of `IQuorum`.
+    /// @dev Reverts with `EpochNotAccountable` unless the validator registry published the epoch and none of its keys
+    /// is slashed. Also reverts with `NotCanonical`, `CertificateFromOldEpoch`, or one of the signature errors of
+    /// `IQuorum`.
     /// @param signers Bitmap of the epoch's signers who signed. Exactly a quorum of bits must be set.
     /// @param signatures Concatenated 64-byte EIP-2098 signatures, in the order of the bits, over
     /// `BatchCertificate(bytes32 batchHash,uint64 number,uint64 epoch)`.

@@ -480,8 +480,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @dev Records the slash of `account` for the two signer sets that the gateway may still accept. It pauses all of
-    /// the gateway's lanes once a third of the latest set is slashed. An operator outside that set does not count toward
-    /// the pause, so that slashing it cannot pause the lanes again after the `RECOVERY` role has resumed them.
+    /// the gateway's lanes once a third of the latest set is slashed. An operator outside that set does not count
+    /// toward the pause, so that slashing it cannot pause the lanes again after the `RECOVERY` role has resumed them.
     function _countSlash(address account) private {
         uint64 epoch = _latest.epoch;
         if (epoch > 1 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;
