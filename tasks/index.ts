@@ -39,6 +39,7 @@ const CORE_MODULES = [
   "vesting/release",
   "validator/register",
   "validator/vote",
+  "validator/recover",
   "validator/revoke",
   "validator/unjail",
   "validator/close",

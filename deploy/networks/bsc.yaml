@@ -34,7 +34,7 @@ LANE_FEES: 10000000:100:6400
 # Accounts of the initial validators, which join without a vote. List more than MIN_SIGNERS. With exactly that many,
 # no new epoch can be published if one leaves, is jailed or is slashed, and nobody can replace it until core nodes
 # open to everyone (CORE_OPENS_AT). Spare accounts can register at any time, but need a vote once the first
-# epoch is 7 days old, unless fewer than 4 validators remain.
+# epoch is 7 days old.
 GENESIS_OPERATORS: []
 # Stake required for a cellular node, in wei. Nodes are BNB stakes, not software. A core node, which every validator
 # needs, costs 100 times as much. BSC mainnet only accepts 1 BNB.

@@ -45,7 +45,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       pagesIn(
         "guides/operate",
         "run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
-          "gas-repricing capacity report-validator",
+          "gas-repricing capacity report-validator recover-validators",
       ),
     ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board single-player items versions sdk")),

@@ -809,6 +809,56 @@ tests:
       - eval_time: 40m
         alertname: SignerNotInSet
         exp_alerts: []
+  - name: CallScheduled fires for each call while it is pending
+    interval: 1m
+    input_series:
+      - series: relayer_scheduled_call{problem="CallScheduled",operation="0xa1",chain="56"}
+        values: _x5 1x30 stale
+      - series: relayer_scheduled_call{problem="CallScheduled",operation="0xb2",chain="56"}
+        values: _x20 1x15 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: CallScheduled
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: CallScheduled
+        exp_alerts:
+          - exp_labels: { severity: warning, problem: CallScheduled, operation: "0xa1", chain: "56" }
+            exp_annotations:
+              summary: An administrative call is scheduled on chain 56
+              runbook: docs/guides/operate/runbook.md#callscheduled
+          - exp_labels: { severity: warning, problem: CallScheduled, operation: "0xb2", chain: "56" }
+            exp_annotations:
+              summary: An administrative call is scheduled on chain 56
+              runbook: docs/guides/operate/runbook.md#callscheduled
+      - eval_time: 40m
+        alertname: CallScheduled
+        exp_alerts: []
+  - name: RecoveryAdmissionScheduled fires for each call while it is pending
+    interval: 1m
+    input_series:
+      - series: relayer_scheduled_call{problem="RecoveryAdmissionScheduled",operation="0xa1",chain="56"}
+        values: _x5 1x30 stale
+      - series: relayer_scheduled_call{problem="RecoveryAdmissionScheduled",operation="0xb2",chain="56"}
+        values: _x20 1x15 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RecoveryAdmissionScheduled
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: RecoveryAdmissionScheduled
+        exp_alerts:
+          - exp_labels: { severity: critical, problem: RecoveryAdmissionScheduled, operation: "0xa1", chain: "56" }
+            exp_annotations:
+              summary: A scheduled call lets ADMIN admit a validator without the normal vote
+              runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
+          - exp_labels: { severity: critical, problem: RecoveryAdmissionScheduled, operation: "0xb2", chain: "56" }
+            exp_annotations:
+              summary: A scheduled call lets ADMIN admit a validator without the normal vote
+              runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
+      - eval_time: 40m
+        alertname: RecoveryAdmissionScheduled
+        exp_alerts: []
   - name: LivenessChecksMissed fires while the problem lasts
     interval: 1m
     input_series:

@@ -398,6 +398,22 @@ groups:
         annotations:
           summary: "A new signer set cannot be published or relayed to a gateway"
           runbook: docs/guides/operate/runbook.md#epochstuck
+      - alert: CallScheduled
+        expr: >-
+          relayer_scheduled_call{problem="CallScheduled"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "An administrative call is scheduled on chain {{ $labels.chain }}"
+          runbook: docs/guides/operate/runbook.md#callscheduled
+      - alert: RecoveryAdmissionScheduled
+        expr: >-
+          relayer_scheduled_call{problem="RecoveryAdmissionScheduled"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "A scheduled call lets ADMIN admit a validator without the normal vote"
+          runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
       - alert: LivenessCallsRejected
         expr: >-
           increase(relayer_rejections_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3

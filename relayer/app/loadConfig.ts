@@ -92,6 +92,7 @@ export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig 
     minGasPrice: minGasPriceGwei ?? defaultMinGasPrice(given.chainId),
     maxGasPrice: maxGasPriceGwei,
     maxBlobGasPrice: maxBlobGasPriceGwei,
+    accessManager: contracts.AccessManager?.address,
     registry: contracts.ValidatorRegistry?.address,
     liveness: contracts.Liveness?.address,
     stateChannels: contracts.StateChannels?.address,

@@ -80,6 +80,7 @@ export function startMonitor(
   };
   const checks = relayerChecks(config, {
     ...{ clock, balances: store.balances, sender: deps.sender, access: isIdle ? new Map() : deps.access },
+    schedules: store.schedules,
     signers: context.signers.map(({ address }) => address),
   });
   const run = async (signal: AbortSignal): Promise<void> => {

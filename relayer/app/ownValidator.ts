@@ -36,7 +36,7 @@ export async function readOwnValidator(
 }
 
 /** Why a validator is inactive, by the value of the registry's `Absence`. */
-const ABSENCES = ["is inactive", "has left", "was jailed for missing liveness checks", "was jailed by the guardian"];
+const ABSENCES = ["is inactive", "has left", "was jailed for missing liveness checks"];
 
 /** The names that Hardhat tasks use for the possible home chains, by chain ID. */
 const NETWORKS: ReadonlyMap<bigint, string> = new Map([

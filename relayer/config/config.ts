@@ -22,6 +22,8 @@ export interface ChainConfig {
   /** True if the operator chose to trust an RPC quorum on a chain with validator votes. `votes` is then undefined. */
   readonly quorumFallback: boolean;
   readonly gateway: string;
+  /** The address of the `AccessManager`. If undefined, this relayer does not watch for scheduled calls. */
+  readonly accessManager?: string | undefined;
   readonly registry: string | undefined;
   /** The address of the `Liveness` contract. If undefined, this relayer sends no liveness transactions. */
   readonly liveness: string | undefined;

@@ -309,4 +309,18 @@ export const MIGRATIONS: readonly Migration[] = [
       `create index deliveries_by_block on deliveries (lane, source_block)`,
     ],
   },
+  {
+    name: "scheduled calls",
+    statements: [
+      `create table schedules (
+        chain_id bigint not null,
+        manager text not null,
+        searched_to bigint not null,
+        gap_from bigint,
+        gap_to bigint,
+        calls text not null,
+        primary key (chain_id, manager)
+      )`,
+    ],
+  },
 ];

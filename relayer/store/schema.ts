@@ -259,6 +259,17 @@ export interface Schema {
     /** In wei, as a decimal number. */
     balance: string;
   };
+  schedules: {
+    chain_id: bigint;
+    /** The address of the `AccessManager`. */
+    manager: string;
+    searched_to: bigint;
+    /** The range of older blocks that remain to be searched. Both are null if there are none. */
+    gap_from: bigint | null;
+    gap_to: bigint | null;
+    /** A JSON array with the pending calls. */
+    calls: string;
+  };
   followed_epochs: {
     chain_id: bigint;
     /** Hash of the trusted block from which the epoch was reached. */

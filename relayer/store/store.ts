@@ -13,6 +13,7 @@ import { EvidenceRepository } from "./repositories/evidenceRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
 import { LaneRepository } from "./repositories/laneRepository";
 import { RetentionRepository } from "./repositories/retentionRepository";
+import { ScheduleRepository } from "./repositories/scheduleRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, schemaVersion } from "../../runtime/sql/migrate";
 import { STORE_SCHEMA, requireVersion } from "./storeSchema";
@@ -39,6 +40,7 @@ export class Repositories {
   readonly deliveries: DeliveryRepository;
   readonly transactions: TransactionRepository;
   readonly balances: BalanceRepository;
+  readonly schedules: ScheduleRepository;
   readonly leases: LeaseRepository;
   readonly channels: ChannelRepository;
   readonly rollup: Layer2Repository;
@@ -56,6 +58,7 @@ export class Repositories {
     this.deliveries = new DeliveryRepository(db);
     this.transactions = new TransactionRepository(db);
     this.balances = new BalanceRepository(db);
+    this.schedules = new ScheduleRepository(db);
     this.leases = new LeaseRepository(db, kind);
     this.channels = new ChannelRepository(db);
     this.rollup = new Layer2Repository(db, attested);

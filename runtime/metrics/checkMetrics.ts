@@ -9,6 +9,7 @@ export class CheckMetrics {
   readonly validatorStatus: Gauge<"chain">;
   readonly returnDeadline: Gauge<"chain">;
   readonly missedChecks: Gauge<"chain" | "period">;
+  readonly scheduledCall: Gauge<"chain" | "operation" | "problem">;
   readonly balance: Gauge<"chain" | "account">;
   readonly minBalance: Gauge<"chain">;
   readonly balanceLeft: Gauge<"chain" | "account">;
@@ -45,6 +46,13 @@ export class CheckMetrics {
       "Recent liveness checks that this validator missed, in closed and in open periods",
       "chain",
       "period",
+    );
+    this.scheduledCall = gauge(
+      "scheduled_call",
+      "1 for each pending call in a chain's AccessManager, up to 100, with the name of its alert",
+      "chain",
+      "operation",
+      "problem",
     );
     this.balance = gauge("sender_balance_wei", "Balance of the sender", "chain", "account");
     this.minBalance = gauge("sender_balance_min_wei", "Minimum balance that the sender should have", "chain");

@@ -82,9 +82,8 @@ async function lanes(
     session.say("no signer set yet: it is published once the operators have registered (qcp:rotate)");
   } else {
     session.say(`epoch ${epoch}, valid until ${formatTime(validUntil)} (${validUntil}), ${signers.length} signers`);
-    // A new gateway treats its first signer set as elected, so it must not start from a set that the RECOVERY role
-    // restored.
-    if ((await validatorRegistry?.latestEpoch()) !== epoch) session.say(`  ${signers.join(",")}`);
+    // A new gateway trusts its first signer set, so that set must come from the registry and contain no slashed key.
+    if ((await validatorRegistry?.isAccountable(epoch)) !== true) session.say(`  ${signers.join(",")}`);
     else {
       session.say("to deploy a remote chain with this signer set, add these lines to its deploy/networks/custom.yaml:");
       session.say(

@@ -4,6 +4,7 @@ import { connectContracts } from "../../deploy/deploymentFile/deployedContracts"
 import { importedExecution } from "../../deploy/roles/adminTxs";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
+import { scheduleOf } from "../../runtime/chain/scheduleOf";
 import { APP_TASKS } from "../applications";
 import { formatTime } from "../explain";
 import { requireFuture } from "../transactions/future";
@@ -15,7 +16,6 @@ import { importAdminTxByHash, findExecution, sendAndImport } from "./importAdmin
 import { argsOf, restrictedFunctions } from "./functions";
 import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
-import { scheduleOf } from "./scheduleOf";
 
 /** Parameters of a task that needs a role. */
 export interface RoleArgs extends SafeArgs {
@@ -58,6 +58,8 @@ export interface RoleContext {
   readonly deploymentFile: DeploymentFile;
   /** True if the call depends on one that was printed earlier, so it cannot be simulated alone. */
   readonly isFollowing?: boolean;
+  /** True if other accounts fulfill the call's conditions during its delay, so it cannot be simulated in advance. */
+  readonly isPreparedLater?: boolean;
 }
 
 interface Wanted {
@@ -121,6 +123,14 @@ export function doneBefore(context: RoleContext, what: string, call: Call): Prom
   return withExplainedErrors(context.session, async () => findDone(context, await understand(context, what, call)));
 }
 
+/** Returns the Unix time from which the role member can execute a call, or 0 if it has not scheduled the call. */
+export function readyAtOf(context: RoleContext, what: string, call: Call): Promise<bigint> {
+  return withExplainedErrors(context.session, async () => {
+    const { manager, operation } = await understand(context, what, call);
+    return scheduleOf(manager, operation);
+  });
+}
+
 async function understand(context: RoleContext, what: string, call: Call): Promise<Wanted> {
   const { session, args, deploymentFile } = context;
   const { accessManager: manager } = await connectContracts(deploymentFile, session.provider, session.artifacts);
@@ -158,7 +168,7 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
   const readyAt = await scheduleOf(manager, operation);
   const now = await session.time();
   const step = await nextStep(manager, member, call, { readyAt, now });
-  await requireLater(session, wanted);
+  if (context.isPreparedLater !== true) await requireLater(session, wanted);
   if (signer?.address !== member.account) return print(context, wanted, step);
   const expiresAt = async (from: bigint): Promise<bigint> => from + (await manager.expiration());
   if (!step.isDue) {

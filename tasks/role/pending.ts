@@ -2,6 +2,7 @@ import { task } from "hardhat/config";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
+import { scheduleOf } from "../../runtime/chain/scheduleOf";
 import type { ChainLog } from "../../runtime/ports";
 import { TaskError } from "../taskError";
 import { missingLogs, withExplainedErrors, openSession, type Session } from "../session";
@@ -12,7 +13,6 @@ import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 import { longestDelay } from "./longestDelay";
 import { loadSchedule, saveSchedule, type ScheduledCall } from "./scheduleFile";
-import { scheduleOf } from "./scheduleOf";
 
 /** A scheduled call that has not been executed, cancelled or expired. */
 export interface PendingCall {

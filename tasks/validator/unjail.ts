@@ -4,7 +4,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openRegistry, STATUS_LABELS } from "./registry";
 
-/** Returning costs more than estimated if someone takes the free seat first, because all active bonds are then read. */
+/** Returning costs more than estimated if a seat becomes free first, because the active set is then rewritten. */
 const MIN_GAS_LIMIT = 1_000_000n;
 
 withCommonParams(
@@ -16,6 +16,10 @@ withCommonParams(
   const data = registry.interface.encodeFunctionData("unjail");
   await submit(session, `Return ${operator} to the validator set`, { to: address, data, minGasLimit: MIN_GAS_LIMIT });
   const status = STATUS_LABELS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
-  session.say(`  ${operator} is ${status}${status === "active" ? ": its key is in the next epoch" : ""}`);
+  const consequence =
+    status === "active"
+      ? "its key is in the next epoch"
+      : "the active set is full. Relayers move it into the set once it has more delegated COS than the weakest validator";
+  session.say(`  ${operator} is ${status}: ${consequence}`);
   return { status };
 });

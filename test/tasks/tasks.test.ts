@@ -19,6 +19,7 @@ import { toJson } from "../../runtime/json";
 import type { RoleOutcome } from "../../tasks/role/act";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import { ATTRIBUTE, PAYLOAD, RemoteChain } from "../support/contracts/crosschain";
+import { messagesEvidence } from "../support/contracts/validators";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -254,25 +255,14 @@ describe("tasks", () => {
       expect([lane?.sent, lane?.acknowledged]).to.deep.equal([1n, 0n]);
     });
 
-    it("offer a further chain no restored set to start with", async () => {
+    it("offer a further chain no signer set to start with if it contains a slashed key", async () => {
       const { file, deployment } = await afresh(running);
-      const { gateway, accessManager } = deployment;
       const status = async () =>
         (await recordingSay(() => run<object>(file, "qcp:status", { quiet: false }))).lines.join();
       expect(await status()).to.contain("GENESIS_SIGNERS");
-      await time.increase(8 * 86_400);
-      const rotation = {
-        epoch: 2n,
-        validUntil: (await time.latest()) + 86_400,
-        signers: [...(await gateway.signersOf(1n))],
-      };
-      const data = gateway.interface.encodeFunctionData("restoreEpoch", [rotation]);
-      const manager = accessManager.connect((await parts()).multisig);
-      await manager.schedule(gateway, data, 0);
-      await time.increase(61);
-      await manager.execute(gateway, data);
+      await deployment.slashing!.proveMessages(...messagesEvidence(attesters()[0]!));
       expect(await status())
-        .to.contain("epoch 2")
+        .to.contain("epoch 1")
         .and.not.contain("GENESIS_");
     });
 
@@ -437,6 +427,13 @@ describe("tasks", () => {
       expect((await run<{ epoch: bigint }>(file, "qcp:rotate", {})).epoch).to.equal(2n);
       expect(await deployment.gateway.currentEpoch()).to.equal(2n);
       expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("not yet");
+    });
+
+    it("replaces an expired signer set on the home chain", async () => {
+      const { file, deployment } = await afresh(running);
+      await time.increase(8 * 86_400);
+      await run(file, "qcp:rotate", {});
+      expect(await deployment.gateway.epochValidUntil(2n)).to.be.above(await time.latest());
     });
 
     it("collects a quorum of signatures and rotates a business chain", async () => {

@@ -5,11 +5,12 @@ import { dataDirectories, diskChecks } from "./diskChecks";
 import { failoverChecks } from "./failoverCheck";
 import { livenessCheck } from "./livenessCheck";
 import { rollupCheck, sequencerCheck } from "./rollupChecks";
+import { scheduleCheck, type ScheduleDeps } from "./scheduleCheck";
 import { quorumCheck, signerSetCheck } from "./signerSetChecks";
 import type { StateCheck } from "./stateCheck";
 import { validatorCheck } from "./validatorCheck";
 
-interface RelayerCheckDeps extends BalanceDeps {
+interface RelayerCheckDeps extends BalanceDeps, ScheduleDeps {
   /** The chains to check, by chain ID. */
   readonly access: ReadonlyMap<bigint, ChainAccess>;
   /** The addresses of the signing keys that the relayer holds. Empty if it does not sign. */
@@ -22,8 +23,9 @@ export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): re
   const { signers, sender, clock } = deps;
   const checks: StateCheck[] = [];
   for (const access of deps.access.values()) {
-    const { chainId, registry, liveness } = access.config;
+    const { chainId, accessManager, registry, liveness } = access.config;
     checks.push(signerSetCheck(access, signers, clock));
+    if (accessManager !== undefined) checks.push(scheduleCheck(access, accessManager, deps));
     if (registry !== undefined && signers.length > 0) {
       checks.push(quorumCheck(config, access, registry, signers), validatorCheck(access, registry, signers));
       if (liveness !== undefined) checks.push(livenessCheck(access, { registry, liveness }, signers));

@@ -17,6 +17,8 @@ export const PROBLEMS = [
   "LivenessChecksMissed",
   "QuorumWithoutReserve",
   "EpochEndsSoon",
+  "CallScheduled",
+  "RecoveryAdmissionScheduled",
   "RollupFrozen",
   "RollupOverdue",
   "SequencerCannotPost",

@@ -38,9 +38,11 @@ export function codeFinding(
 }
 
 function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding> {
-  const remedy =
-    "Keep relayers running with send: true so that they renew the signer set. If it has already expired, the " +
-    "RECOVERY role must call restoreEpoch.";
+  const ifExpired =
+    chain.registry === undefined
+      ? "the RECOVERY role must call restoreEpoch"
+      : "anyone can publish a new one with npx hardhat qcp:rotate";
+  const remedy = `Keep relayers running with send: true so that they renew the signer set. If it has already expired, ${ifExpired}.`;
   return find(chain.name, "has a signer set that is not about to expire", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);

@@ -133,7 +133,8 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
 /** Runs the same checks as the relayer's monitor, so that the report agrees with the alerts. */
 async function describeChecks({ config, store, accounts, access, signal, lines, needs }: Status): Promise<void> {
   const signers = [accounts.signer, accounts.nextSigner].filter((address) => address !== undefined);
-  const deps = { access, signers, sender: accounts.sender, balances: store.balances, clock: systemClock };
+  const { balances, schedules } = store;
+  const deps = { access, signers, sender: accounts.sender, balances, schedules, clock: systemClock };
   const readings = relayerChecks(config, deps).map(async (check) => ({ ...check, ...(await runCheck(check, signal)) }));
   for (const { subject, summary, details = [], problems } of await Promise.all(readings)) {
     lines.push(`${subject}: ${summary}`, ...details.map((detail) => `  ${detail}`));

@@ -12,7 +12,7 @@ import { withSafeParam, type SafeArgs } from "../../role/print";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { openGovernor, type Governed } from "./proposals";
-import { scheduleOf } from "../../role/scheduleOf";
+import { scheduleOf } from "../../../runtime/chain/scheduleOf";
 
 withSafeParam(
   task(

@@ -170,6 +170,7 @@ describe("The index of a whole home chain", () => {
         "Gateway.raiseFloor",
         "Gateway.restoreEpoch",
         "Gateway.unpauseLane",
+        "RollupVault.resumeDeposits",
       ],
     });
     await manager.connect(multisig).cancel(multisig, gateway, data);

@@ -16,7 +16,7 @@ const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
 const [MULTISIG, GUARDIAN] = [{ from: "1" }, { from: "2" }];
 
 /**
- * Those that revert here: the deployment has connected the contracts, the set needs every member and has not expired, no entry
+ * Those that revert here: the deployment has connected the contracts, the home gateway accepts no restored set, no entry
  * was paid, nothing takes from that vault.
  */
 const OUT_OF_REACH = [
@@ -27,12 +27,13 @@ const OUT_OF_REACH = [
   "Delegation.setLiveness",
   "ValidatorRegistry.setSlashers",
   "ValidatorRegistry.setLiveness",
-  "ValidatorRegistry.jail",
   "Gateway.restoreEpoch",
   "Rollup.withdrawL1QueueFees",
   "AirdropVault.fund",
   // It needs a complaint of a week's age: see world.test.ts.
   "Files.rule",
+  // It needs a candidate with votes: see recoverValidators.test.ts.
+  "ValidatorRegistry.admitByRecovery",
   // It needs a link: see itemBridge.test.ts.
   "ItemLockbox.raiseLimit",
   // It needs a guardian that the security council has revoked: see council.test.ts.
@@ -55,6 +56,8 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
   return {
     "Gateway.pauseLane": "56",
     "Gateway.pauseAll": "",
+    "RollupVault.stopDeposits": "",
+    "RollupVault.resumeDeposits": "",
     "GameRegistry.retireUnsafe": "1",
     "GameRegistry.reinstate": "1",
     "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
@@ -86,7 +89,8 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "ReleaseSchedule.setRecipient": somebody,
     "Rollup.setSequencer": `${somebody},true`,
     "Rollup.setL1QueueGasPrice": "2",
-    "RollupVault.listAsset": await token.getAddress(),
+    "RollupVault.listAsset": `${await token.getAddress()},1000`,
+    "RollupVault.setDepositCap": "0,5000",
     "RollupVault.setPostingRepayment": `${somebody},3`,
     "AccessManager.appointCouncil": somebody,
     "AccessManager.grantRole": `8,${somebody},100`,

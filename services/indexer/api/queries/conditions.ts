@@ -29,10 +29,7 @@ export const CONDITIONS = {
     "late",
     "The chain has stopped, or the indexer is catching up. Messages are only sent from finalized blocks.",
   ],
-  EPOCH_OVER: [
-    "halted",
-    "No messages arrive there until the multisig restores a signer set. Tokens in transit are not lost.",
-  ],
+  EPOCH_OVER: ["halted", "No messages arrive there until it has a new signer set. Tokens in transit are not lost."],
   EPOCH_ENDING: ["low", "If no new set arrives in time, tokens in transit to that chain are delayed, but not lost."],
   LANE_PAUSED: [
     "halted",

@@ -33,8 +33,8 @@ describe("The check of a validator's registration", () => {
   });
 
   it("gives a jailed validator the reason, the deadline and the command for its network", async () => {
-    const [problem] = await problemsOf({ status: OPERATOR_STATUS.inactive, absence: 3n });
-    expect(problem?.message).to.match(/guardian.*2027-01-15T08:00:00Z.*npx hardhat validator:unjail --network bsc$/);
+    const [problem] = await problemsOf({ status: OPERATOR_STATUS.inactive, absence: 2n });
+    expect(problem?.message).to.match(/liveness.*2027-01-15T08:00:00Z.*npx hardhat validator:unjail --network bsc$/);
   });
 
   it("reports a registered key that the relayer does not hold, and ignores a spare unregistered one", async () => {

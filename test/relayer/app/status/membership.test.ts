@@ -46,7 +46,8 @@ describe("relayer status about its own validator", () => {
 
     const [metrics, problems] = [new CheckMetrics(), [] as string[]];
     const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
-    const deps = { access, signers: [address], sender: undefined, balances: store.balances, clock: systemClock };
+    const { balances, schedules } = store;
+    const deps = { access, signers: [address], sender: undefined, balances, schedules, clock: systemClock };
     for (const check of relayerChecks(config, deps)) {
       const reading = await runCheck(check, signal);
       await reading.record?.(metrics);

@@ -5,6 +5,7 @@ import { headerDigest, type Header } from "../../../../protocol/crosschain/heade
 import type { CassiniEvent } from "../../../../relayer/cassini/cassiniEvents";
 import { LivenessKeeper } from "../../../../relayer/cassini/liveness/livenessKeeper";
 import { LIVENESS } from "../../../../protocol/abi/liveness";
+import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
 import { SignerSets } from "../../../../relayer/cassini/signerSets";
 import { FakeHome, HandClock } from "../support/fakeHome";
 import { Operator, attestationSigner, epochOf, walletOf } from "../../../support/scenes/operators";
@@ -133,6 +134,22 @@ describe("the relayer's part in liveness", () => {
       expect([target, header.sourceBlock, signers]).to.deep.equal([31_338n, 900n, 15n]);
       expect((signatures.length - 2) / 128).to.equal(4);
       expect(events.map(({ kind }) => kind)).to.deep.equal(["liveness_called"]);
+    });
+
+    it("sends nothing while the epoch has a slashed key, and opens the check in the next epoch", async () => {
+      home.rejection = VALIDATOR_REGISTRY.dynamic.encodeErrorResult("EpochNotAccountable", [7n]);
+      await know("alice", headerOf(990n), NAMES);
+      const all = await keepers(["alice"]);
+      for (let round = 0; round < 3; round++) await turns(all);
+      expect(names()).to.deep.equal([]);
+      expect(events).to.have.length(1);
+      expect(events[0]).to.include({ kind: "liveness_rejected", call: "openCheck", reason: "EpochNotAccountable" });
+
+      home.rejection = undefined;
+      home.epoch = epochOf(8n, ["alice", "bob", "carol", "erin"]);
+      await know("alice", headerOf(991n, 8n), ["alice", "bob", "carol"]);
+      await turns(all);
+      expect(home.sent.map(({ name, args }) => [name, (args[1] as Header).epoch])).to.deep.equal([["openCheck", 8n]]);
     });
 
     it("is done by one of them, whoever has its turn", async () => {

@@ -1,4 +1,3 @@
-import type { ContractTypes } from "../../deploy/contracts";
 import { revertData } from "../../protocol/revertData";
 
 /** The latest date that can be scheduled, in Unix seconds. */
@@ -7,10 +6,14 @@ const LAST_DATE = 2n ** 48n - 1n;
 const OVERFLOW = /^0x4e487b710{62}11$/;
 
 /**
- * Returns the Unix time from which an operation can be executed, or 0 if it is not pending. Use this instead of
- * `getSchedule`, which reverts for a date so late that the expiry overflows. Any role member can schedule such a call.
+ * Returns the Unix time from which an `AccessManager` operation can be executed, or 0 if it is not pending. Use this
+ * instead of `getSchedule`, which reverts for a date so late that the expiry overflows. Any role member can schedule
+ * such a call.
  */
-export async function scheduleOf(manager: ContractTypes["AccessManager"], operation: string): Promise<bigint> {
+export async function scheduleOf(
+  manager: { getSchedule(operation: string): Promise<bigint> },
+  operation: string,
+): Promise<bigint> {
   try {
     return await manager.getSchedule(operation);
   } catch (error) {

@@ -1,0 +1,67 @@
+import type { ScheduledCall, ScheduleRepository } from "../../store/repositories/scheduleRepository";
+import type { ChainAccess } from "../chainAccess";
+import { MAX_CHECKED_CALLS, ScheduleReader } from "./scheduleReader";
+import { onChain, problemIf, unknownState, type Problem, type StateCheck } from "./stateCheck";
+
+export interface ScheduleDeps {
+  readonly schedules: Pick<ScheduleRepository, "load" | "save">;
+}
+
+const problemOf = ({ isAdmission }: ScheduledCall): Problem["name"] =>
+  isAdmission ? "RecoveryAdmissionScheduled" : "CallScheduled";
+
+/** Checks for calls that are scheduled in a chain's `AccessManager`, so that there is time to cancel a harmful one. */
+export function scheduleCheck(access: ChainAccess, manager: string, { schedules }: ScheduleDeps): StateCheck {
+  const { subject, labels } = onChain(access.config);
+  const key = { chainId: access.config.chainId, manager };
+  const initial = { searchedTo: access.config.startBlock - 1n, gap: undefined, calls: [] };
+  let published: readonly { chain: string; operation: string; problem: string }[] = [];
+  return {
+    name: "scheduled calls",
+    subject,
+    labels,
+    isExpensive: true,
+    async read(signal) {
+      const stored = (await schedules.load(key)) ?? initial;
+      const problems: Problem[] = [];
+      // If the chain cannot be read, the stored calls are reported, so that their alerts return after any restart.
+      const updated = await new ScheduleReader(access, manager, signal).update(stored).catch((error: unknown) => {
+        const message = unknownState(`the state of the scheduled calls (${subject})`, error);
+        problems.push({ name: "StateUnknown", message });
+        return undefined;
+      });
+      const { calls, gap } = updated ?? stored;
+      const shown = calls.slice(0, MAX_CHECKED_CALLS);
+      return {
+        summary: `scheduled calls ${updated === undefined ? "unknown" : calls.length}`,
+        details: [
+          ...shown.map((call) => `${problemOf(call)}: operation ${call.id} from ${call.caller} to ${call.target}`),
+          ...(gap === undefined ? [] : [`blocks ${gap.from} to ${gap.to} have not been searched yet`]),
+        ],
+        problems: [...problems, ...callProblems(subject, calls)],
+        async record(metrics) {
+          for (const series of published) metrics.scheduledCall.remove(series);
+          published = shown.map((call) => ({ chain: labels.chain, operation: call.id, problem: problemOf(call) }));
+          for (const series of published) metrics.scheduledCall.set(series, 1);
+          if (updated !== undefined) await schedules.save(key, updated);
+        },
+      };
+    },
+  };
+}
+
+function callProblems(chain: string, calls: readonly ScheduledCall[]): readonly Problem[] {
+  const remedy = "Review it with npx hardhat role:pending, and notify the security council unless it was announced.";
+  return [
+    ...problemIf(
+      calls.some(({ isAdmission }) => isAdmission),
+      "RecoveryAdmissionScheduled",
+      `a call is scheduled on ${chain} that lets ADMIN admit a validator without the normal vote. ${remedy}`,
+    ),
+    ...problemIf(
+      calls.some(({ isAdmission }) => !isAdmission),
+      "CallScheduled",
+      `an administrative call is scheduled on ${chain}. ${remedy}`,
+    ),
+  ];
+}

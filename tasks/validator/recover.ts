@@ -1,0 +1,141 @@
+import { task } from "hardhat/config";
+import { formatTime } from "../explain";
+import { loadDeployed } from "../openDeployment";
+import { actForRole, doneBefore, readyAtOf, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
+import { openSession, type Session } from "../session";
+import { TaskError } from "../taskError";
+import { openRegistry, STATUS, STATUS_LABELS, type Validators } from "./registry";
+
+interface RecoverArgs extends RoleArgs {
+  readonly candidate: string;
+}
+
+/** What has to happen next in a recovery, and the instruction that is printed for it. */
+interface NextStep {
+  readonly name: "schedule" | "register" | "propose" | "vote" | "wait" | "execute" | "admit" | "outbid" | "publish";
+  readonly text: string;
+}
+
+export interface Recovery {
+  /** The candidate's votes, which are 0 unless its proposal is open. */
+  readonly votes: bigint;
+  readonly needed: bigint;
+  readonly next: NextStep["name"];
+  /** Undefined if `ADMIN` had nothing to do. */
+  readonly outcome: RoleOutcome["outcome"] | undefined;
+}
+
+/** The state of one candidate's admission. All times are Unix seconds. */
+interface Admission {
+  readonly candidate: string;
+  readonly status: bigint;
+  readonly votes: bigint;
+  readonly needed: bigint;
+  readonly proposalEndsAt: bigint;
+  /** The time from which the admission can be executed, or 0 if it is not scheduled. */
+  readonly readyAt: bigint;
+  readonly now: bigint;
+}
+
+withRoleParams(
+  task(
+    "validator:recover",
+    "Admits a validator with the ADMIN role and the votes of more than a third of the operators. Schedules or " +
+      "executes the admission, and shows the votes and the next step",
+  ),
+)
+  .addParam("candidate", "The account to admit. It can register after the admission has been scheduled")
+  .setAction(async (args: RecoverArgs, hre): Promise<Recovery> => {
+    const session = await openSession(hre, args);
+    const validators = await openRegistry(session);
+    const { registry, address } = validators;
+    const candidate = await session.account("candidate", args.candidate);
+    const context = { session, args, deploymentFile: await loadDeployed(session), isPreparedLater: true };
+    const what = `Admit ${candidate} as a validator by recovery`;
+    const call = { to: address, data: registry.interface.encodeFunctionData("admitByRecovery", [candidate]) };
+    const read = async () => readAdmission(session, validators, candidate, await readyAtOf(context, what, call));
+
+    const act = async (admission: Admission): Promise<RoleOutcome | undefined> => {
+      if (args.cancel === true) return actForRole(context, what, call);
+      requireAdmissible(admission);
+      const { name } = await nextStep(session, validators, admission);
+      if (name === "schedule" || name === "execute") return actForRole(context, what, call);
+      // This records an execution that a Safe has made in the deployment file.
+      return isMember(admission) ? doneBefore(context, what, call) : undefined;
+    };
+    const outcome = await act(await read());
+
+    const admission = await read();
+    const { status, votes, needed, readyAt } = admission;
+    const next = await nextStep(session, validators, admission);
+    session.say(`${candidate}: ${STATUS_LABELS[Number(status)]}`);
+    if (!isMember(admission)) session.say(`  votes in favor: ${votes} of the ${needed} needed for a recovery`);
+    if (readyAt !== 0n) session.say(`  the admission can be executed from ${formatTime(readyAt)}`);
+    if (args.cancel !== true) session.say(`Next step: ${next.text}`);
+    return { votes, needed, next: next.name, outcome: outcome?.outcome };
+  });
+
+const isMember = ({ status }: Admission): boolean => status === STATUS.active || status === STATUS.standby;
+
+async function readAdmission(
+  session: Session,
+  { registry }: Validators,
+  candidate: string,
+  readyAt: bigint,
+): Promise<Admission> {
+  const now = await session.time();
+  const { status } = await registry.operatorOf(candidate);
+  const { expiresAt: proposalEndsAt } = await registry.proposalOf(candidate);
+  const votes = now < proposalEndsAt ? await registry.presentVotes(candidate) : 0n;
+  const needed = await registry.recoveryVotesNeeded();
+  return { candidate, status, votes, needed, proposalEndsAt, readyAt, now };
+}
+
+function requireAdmissible({ candidate, status }: Admission): void {
+  if (status < STATUS.inactive) return;
+  const remedy = status === STATUS.inactive ? "It can return with validator:unjail." : "Choose a new account.";
+  throw new TaskError(`Cannot admit ${candidate} because it is ${STATUS_LABELS[Number(status)]}. ${remedy}`);
+}
+
+async function nextStep(session: Session, validators: Validators, admission: Admission): Promise<NextStep> {
+  const { candidate, status, votes, needed, proposalEndsAt, readyAt, now } = admission;
+  if (isMember(admission)) return stepAfterAdmission(validators, admission);
+  if (readyAt === 0n) return { name: "schedule", text: "ADMIN schedules the admission with this task." };
+  if (status === STATUS.none) return registrationStep(validators, candidate);
+
+  const vote = `npx hardhat validator:vote --network ${session.network} --candidate ${candidate}`;
+  if (proposalEndsAt <= readyAt || proposalEndsAt <= now) {
+    // A proposal that opens half a voting period before the delay ends leaves time both to vote and to execute.
+    const midway = readyAt - (await validators.registry.VOTING_SECONDS()) / 2n;
+    const from = midway > proposalEndsAt ? midway : proposalEndsAt;
+    const when = from > now ? `Wait until ${formatTime(from)}. The candidate then` : "The candidate now";
+    const reason = "The proposal must be open when the admission is executed, and earlier votes do not count.";
+    return { name: "propose", text: `${reason} ${when} renews it with: ${vote}` };
+  }
+  const deadline = `before ${formatTime(proposalEndsAt)}`;
+  if (votes < needed) {
+    return { name: "vote", text: `${needed - votes} more of the validators must vote ${deadline} with: ${vote}` };
+  }
+  if (now < readyAt) {
+    return { name: "wait", text: `Run this task again after ${formatTime(readyAt)} and ${deadline}.` };
+  }
+  return { name: "execute", text: `ADMIN executes the admission with this task ${deadline}.` };
+}
+
+async function registrationStep({ nodes }: Validators, candidate: string): Promise<NextStep> {
+  const text = "The candidate registers with validator:register.";
+  if ((await nodes.coreOpen()) || (await nodes.isGenesisOperator(candidate))) return { name: "register", text };
+  const obstacle =
+    `Core nodes are not open yet, so ${candidate} cannot stake one. They open once ${await nodes.CORE_OPENS_AT()} ` +
+    "cellular nodes have been staked, which anyone can do with node:pledge.";
+  return { name: "register", text: `${text} ${obstacle}` };
+}
+
+async function stepAfterAdmission({ registry }: Validators, { status }: Admission): Promise<NextStep> {
+  if (status === STATUS.standby) {
+    return { name: "outbid", text: "The active set is full. Outbid its weakest validator with validator:delegate." };
+  }
+  const missing = (await registry.MIN_ACTIVE_VALIDATORS()) - (await registry.members());
+  if (missing > 0n) return { name: "admit", text: `Admit ${missing} more, so that a signer set can be published.` };
+  return { name: "publish", text: "Publish the next signer set with qcp:rotate, unless a relayer has done so." };
+}

@@ -1,0 +1,218 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { concat, parseEther, type BaseContract } from "ethers";
+import { stringify } from "yaml";
+import { registerOperator } from "../../../../deploy/operators";
+import { ChainAccess } from "../../../../relayer/app/chainAccess";
+import { relayerChecks } from "../../../../relayer/app/checks/relayerChecks";
+import { MAX_CHECKED_CALLS, MAX_PAGES } from "../../../../relayer/app/checks/scheduleReader";
+import { runCheck, type StateCheck } from "../../../../relayer/app/checks/stateCheck";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import { Store } from "../../../../relayer/store/store";
+import { CheckMetrics } from "../../../../runtime/metrics/checkMetrics";
+import { systemClock } from "../../../../runtime/systemClock";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
+import { namedWallet } from "../../../support/namedWallet";
+import { executeDelayed, fundedAccount, loadMainnet, type Mainnet } from "../../../support/scenes/mainnet";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+
+const DAY = 86_400;
+const WARNING = "CallScheduled";
+const CRITICAL = "RecoveryAdmissionScheduled";
+const SOMEBODY = namedWallet("somebody").address;
+
+describe("The check of scheduled calls", () => {
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  let mainnet: Mainnet;
+  let check: StateCheck;
+  let metrics: CheckMetrics;
+  /** Sees each request to the RPC endpoint, and can reject it by throwing. */
+  let onRequest: (method: string, params: readonly unknown[]) => void;
+
+  before(async () => {
+    endpoint = await startInProcessEndpoint((method, result, params) => {
+      onRequest(method, params);
+      return result;
+    });
+  });
+  after(() => endpoint.stop());
+  beforeEach(async () => {
+    onRequest = () => undefined;
+    mainnet = await loadFixture(loadMainnet);
+    store = await Store.open({ sqlite: ":memory:" });
+    start();
+  });
+  afterEach(() => store.close());
+
+  /** Creates the check as a relayer does when it starts. Only the store remains from the previous start. */
+  function start(): void {
+    const folder = temporaryFolder("schedule-");
+    writeFileSync(join(folder, "home.json"), JSON.stringify(mainnet.deployment.deploymentFile));
+    const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
+    const config = parseConfig(stringify({ operator: "one", chains }), folder);
+    const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
+    const { balances, schedules } = store;
+    const deps = { access, signers: [], sender: undefined, balances, schedules, clock: systemClock };
+    check = relayerChecks(config, deps).find(({ name }) => name === "scheduled calls")!;
+    metrics = new CheckMetrics();
+  }
+
+  /** Runs the check once. Returns its problems, and the alert that each call raises. */
+  async function read() {
+    const { problems, record } = await runCheck(check, new AbortController().signal);
+    await record?.(metrics);
+    const { values } = await metrics.scheduledCall.get();
+    return { problems: problems.map(({ name }) => name), alerts: values.map(({ labels }) => labels.problem) };
+  }
+
+  const NOTHING = { problems: [], alerts: [] };
+  const registry = () => mainnet.deployment.validatorRegistry!;
+  const manager = () => mainnet.deployment.accessManager.connect(mainnet.multisig);
+  const schedule = (target: BaseContract, data: string, when = 0) => manager().schedule(target, data, when);
+  const admission = (candidate = SOMEBODY) => registry().interface.encodeFunctionData("admitByRecovery", [candidate]);
+  const unpause = (chainId = 56) => mainnet.deployment.gateway.interface.encodeFunctionData("unpauseLane", [chainId]);
+
+  it("raises one warning for each routine call", async () => {
+    const { gateway } = mainnet.deployment;
+    const calls = manager().interface;
+    expect(await read()).to.deep.equal(NOTHING);
+    await schedule(gateway, unpause());
+    await schedule(manager(), calls.encodeFunctionData("grantRole", [5, SOMEBODY, 0]));
+    await schedule(manager(), calls.encodeFunctionData("updateAuthority", [await gateway.getAddress(), SOMEBODY]));
+    expect(await read()).to.deep.equal({ problems: [WARNING], alerts: [WARNING, WARNING, WARNING] });
+  });
+
+  it("is critical for an admission that is padded or nested, or that could be made without notice", async () => {
+    const calls = manager().interface;
+    const address = await registry().getAddress();
+    const { selector } = registry().interface.getFunction("admitByRecovery");
+    const nested = calls.encodeFunctionData("execute", [address, admission()]);
+    await schedule(registry(), concat([admission(), "0x00ff"]));
+    await schedule(registry(), registry().interface.encodeFunctionData("setAuthority", [SOMEBODY]));
+    await schedule(manager(), calls.encodeFunctionData("multicall", [[nested]]));
+    await schedule(
+      manager(),
+      calls.encodeFunctionData("setTargetFunctionRole", [address, ["0x12345678", selector], 2]),
+    );
+    await schedule(manager(), calls.encodeFunctionData("updateAuthority", [address, SOMEBODY]));
+    await schedule(manager(), calls.encodeFunctionData("grantRole", [0, SOMEBODY, 0]));
+    expect(await read()).to.deep.equal({ problems: [CRITICAL], alerts: Array(6).fill(CRITICAL) });
+  });
+
+  it("is critical if an ADMIN other than the multisig schedules the admission", async () => {
+    const governor = await fundedAccount("governor");
+    const grant = manager().interface.encodeFunctionData("grantRole", [0, governor.address, DAY]);
+    await executeDelayed(mainnet, mainnet.multisig, [manager(), grant]);
+    expect(await read()).to.deep.equal(NOTHING);
+    await manager().connect(governor).schedule(registry(), admission(), 0);
+    expect((await read()).alerts).to.deep.equal([CRITICAL]);
+  });
+
+  const council = () => manager().connect(mainnet.council);
+  const endings: Record<string, () => Promise<unknown>> = {
+    "is cancelled": () => council().cancel(mainnet.multisig, registry(), admission()),
+    "is cancelled with all others": () => council().cancelAll(mainnet.multisig),
+    "is cancelled by a suspension": () => council().suspend(mainnet.multisig),
+    expires: () => time.increase(23 * DAY),
+  };
+  for (const [ending, end] of Object.entries(endings)) {
+    it(`ends the alert if the call ${ending} [SCHEDULE-1]`, async () => {
+      await schedule(registry(), admission());
+      expect((await read()).alerts).to.deep.equal([CRITICAL]);
+      await end();
+      expect(await read()).to.deep.equal(NOTHING);
+    });
+  }
+
+  it("reports calls for distant dates after a restart, without their logs [SCHEDULE-1]", async () => {
+    await schedule(registry(), admission(), 2 ** 48 - 1);
+    await schedule(mainnet.deployment.gateway, unpause(), (await time.latest()) + 400 * DAY);
+    await mine(2_000);
+    await read();
+    await time.increase(365 * DAY);
+    start();
+    expect(await read()).to.deep.equal({ problems: [CRITICAL, WARNING], alerts: [CRITICAL, WARNING] });
+  });
+
+  it("reports the stored calls after a restart if the chain cannot be read [SCHEDULE-1]", async () => {
+    await schedule(registry(), admission());
+    await read();
+    onRequest = () => expect.fail("the node is down");
+    start();
+    expect(await read()).to.deep.equal({ problems: ["StateUnknown", CRITICAL], alerts: [CRITICAL] });
+  });
+
+  it("reports a new call even if its state cannot be read [SCHEDULE-1]", async () => {
+    await schedule(registry(), admission());
+    onRequest = (method) => expect(method).not.to.equal("eth_call");
+    expect((await read()).alerts).to.deep.equal([CRITICAL]);
+  });
+
+  it("reports a new call at once, and finds an old one in rounds of bounded size [SCHEDULE-2]", async () => {
+    const range = 1_000;
+    await schedule(mainnet.deployment.gateway, unpause(), (await time.latest()) + 400 * DAY);
+    await mine(3 * MAX_PAGES * range);
+    await schedule(registry(), admission());
+    let pages = 0;
+    onRequest = (method, [filter]) => {
+      if (method !== "eth_getLogs") return;
+      const { fromBlock, toBlock, topics } = filter as { fromBlock: string; toBlock: string; topics?: unknown[] };
+      if (Number(toBlock) - Number(fromBlock) >= range) throw new Error(`exceed maximum block range: ${range}`);
+      if (topics?.length === 1) pages += 1;
+    };
+    expect((await read()).alerts).to.deep.equal([CRITICAL]);
+    for (let round = 0; round < 5; round++) {
+      expect(pages).to.be.within(1, 2 * MAX_PAGES);
+      pages = 0;
+      start();
+      await read();
+    }
+    expect(pages).to.be.at.most(2);
+    expect((await read()).alerts).to.deep.equal([CRITICAL, WARNING]);
+  });
+
+  it("reports an admission amid a flood of other calls, and reads only some of them [SCHEDULE-2]", async () => {
+    const gateway = await mainnet.deployment.gateway.getAddress();
+    const flood = (first: number) =>
+      Array.from({ length: MAX_CHECKED_CALLS }, (_, index) =>
+        manager().interface.encodeFunctionData("schedule", [gateway, unpause(first + index), 0]),
+      );
+    await manager().multicall(flood(0));
+    await schedule(registry(), admission());
+    await manager().multicall(flood(MAX_CHECKED_CALLS));
+    let calls = 0;
+    onRequest = (method) => {
+      if (method === "eth_call") calls += 1;
+    };
+    const { alerts } = await read();
+    expect(alerts).to.have.lengthOf(MAX_CHECKED_CALLS).and.include(CRITICAL);
+    expect(calls).to.equal(MAX_CHECKED_CALLS);
+  });
+
+  it("is critical throughout the delay in which ADMIN and two of five validators take a quorum", async () => {
+    const { deployment, operators } = mainnet;
+    const nodes = deployment.nodeStaking!.connect(operators[0]);
+    while (!(await nodes.coreOpen())) await nodes.pledge(0, 0, { value: parseEther("1") });
+    const accomplices = await Promise.all([0, 1, 2, 3].map((index) => fundedAccount(`accomplice ${index}`)));
+    for (const { address } of accomplices) await schedule(registry(), admission(address));
+    const expected = { problems: [CRITICAL], alerts: Array(4).fill(CRITICAL) };
+    expect(await read()).to.deep.equal(expected);
+    await time.increase(16 * DAY);
+    expect(await read()).to.deep.equal(expected);
+
+    const coalition = operators.slice(0, 2);
+    for (const operator of accomplices) {
+      const attester = namedWallet(`key of ${operator.address}`);
+      await registerOperator(deployment, { operator, attester, publicUrl: "https://example.org" });
+      for (const voter of coalition) await registry().connect(voter).vote(operator);
+      await manager().execute(registry(), admission(operator.address));
+      coalition.push(operator);
+    }
+    expect(coalition).to.have.lengthOf(6);
+    expect(await registry().activeSigners()).to.have.lengthOf(9);
+    expect(await read()).to.deep.equal(NOTHING);
+  });
+});
