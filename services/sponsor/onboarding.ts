@@ -190,7 +190,10 @@ export class Onboarding {
     if (this.refill?.day === day && clock.monotonic() < this.refill.checkAt) return;
     const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
     const amount = this.fullPurse - held;
-    if (amount <= held || amount > (await account.spare(signal))) return;
+    if (amount <= held || amount > (await account.spare(signal))) {
+      this.blocked = undefined;
+      return;
+    }
     if (!(await this.vaultAccepts(amount, signal))) return;
     const deposit = [ASSET.BNB, amount, account.address, index] as const;
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;

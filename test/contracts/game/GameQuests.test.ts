@@ -341,6 +341,19 @@ describe("GameQuests", () => {
         .withArgs(1, developer);
     });
 
+    it("reverts with QuestDefinerGone if the game's new developer appoints the definer as an operator [GAME-8]", async () => {
+      const fixture = await loaded();
+      const { quests, registry, developer, alice, bob, shield } = fixture;
+      await define(fixture, { played: 1, item: shield });
+      const sessionId = await settle(fixture);
+      await registry.connect(developer).offerDeveloper(1, bob);
+      await registry.connect(bob).acceptDeveloper(1);
+      await registry.connect(bob).setOperator(1, developer, true);
+      await expect(quests.claimQuest(1, alice, [sessionId]))
+        .to.be.revertedWithCustomError(quests, "QuestDefinerGone")
+        .withArgs(1, developer);
+    });
+
     it("mints an item of another game, even if that game's developer has retired it [ASSET-6]", async () => {
       const fixture = await loaded();
       const { quests, assets, registry, developer, alice, shield } = fixture;
