@@ -41,7 +41,10 @@ describe("runCassini over anvil and hardhat node", function () {
     const nodes = [startAnvil({ chainId: 31337, args: ["--order", "fifo"] }), startHardhatNode({ chainId: 31338 })];
     const [anvil, hardhatNode] = await Promise.all(nodes);
     if (anvil === undefined || hardhatNode === undefined) throw new Error("a node is missing");
-    [home, remote] = await Promise.all([RealChain.deploy(anvil, genesis), RealChain.deploy(hardhatNode, genesis)]);
+    [home, remote] = await Promise.all([
+      RealChain.deploy(anvil, genesis, { isHome: true }),
+      RealChain.deploy(hardhatNode, genesis),
+    ]);
     await Promise.all([home.openLane(remote), remote.openLane(home)]);
     endpoints = await Promise.all([FaultyEndpoint.before(anvil.url), FaultyEndpoint.before(anvil.url)]);
     operators = NAMES.map((name) => new Operator(name));

@@ -70,6 +70,7 @@ class Fuse {
       deliveries: this.around(all.deliveries),
       transactions: this.around(all.transactions),
       balances: all.balances,
+      schedules: all.schedules,
       leases: all.leases,
       channels: this.around(all.channels),
       rollup: this.around(all.rollup),

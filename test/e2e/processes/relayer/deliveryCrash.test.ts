@@ -39,7 +39,10 @@ describe("a relayer that is killed at every await of the delivery path", functio
     buildSync({ entryPoints: [CHILD], outfile: bundle, bundle: true, platform: "node", external: ["libsql", "pg"] });
     const genesis = epochOf(1n, ["alice", "bob"], BigInt(Math.floor(Date.now() / 1000)) + 86_400n);
     const [first, second] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
-    [home, remote] = await Promise.all([RealChain.deploy(first, genesis, 2n), RealChain.deploy(second, genesis, 2n)]);
+    [home, remote] = await Promise.all([
+      RealChain.deploy(first, genesis, { minSigners: 2n, isHome: true }),
+      RealChain.deploy(second, genesis, { minSigners: 2n }),
+    ]);
     await Promise.all([home.openLane(remote), remote.openLane(home)]);
   });
 

@@ -34,7 +34,12 @@ export class RealChain {
     readonly addresses: { readonly gateway: string; readonly receiver: string; readonly burst: string },
   ) {}
 
-  static async deploy(node: LocalNode, genesis: Rotation, minSigners = 4n): Promise<RealChain> {
+  /** On the home chain, the deployer stands in for the registry, so only `setEpoch` can change the signer set. */
+  static async deploy(
+    node: LocalNode,
+    genesis: Rotation,
+    { minSigners = 4n, isHome = false } = {},
+  ): Promise<RealChain> {
     const provider = providerAt(node.url, node.chainId);
     const deployer = new NonceManager(accountOf(0).connect(provider));
     const create = async (name: string, args: readonly unknown[] = []): Promise<Contract> => {
@@ -49,11 +54,12 @@ export class RealChain {
       minSigners,
       1n,
       1n,
-      { ...genesis, epoch: 0n },
+      isHome ? { ...genesis, epoch: 0n } : genesis,
     ]);
-    // The deployer stands in for the registry.
-    await (await gateway.getFunction("setRegistry")(await deployer.getAddress())).wait();
-    await (await gateway.getFunction("setEpoch")(genesis)).wait();
+    if (isHome) {
+      await (await gateway.getFunction("setRegistry")(await deployer.getAddress())).wait();
+      await (await gateway.getFunction("setEpoch")(genesis)).wait();
+    }
     const receiver = await create("ReceiverMock");
     const burst = await create("BurstSenderMock");
     const addresses = {
