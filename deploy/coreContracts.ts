@@ -282,23 +282,20 @@ export const CORE_CONTRACTS = {
   RollupVault: {
     source: "contracts/layer2/RollupVault.sol",
     type: typechain<Typechain.RollupVault>(),
-    ...withParameters(
-      "rollup",
-      ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }, rollup) => [
-        AccessManager,
-        {
-          rollup: Rollup,
-          assets: GameAssets,
-          revenue: GameRevenue,
-          marketplace: Marketplace,
-          cos: COSToken,
-          bnbCap: rollup.bnbDepositCap,
-          cosCap: rollup.cosDepositCap,
-          repaid: rollup.repaid,
-          repaymentBps: rollup.repaymentBps,
-        },
-      ],
-    ),
+    ...withParameters("rollup", ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }, rollup) => [
+      AccessManager,
+      {
+        rollup: Rollup,
+        assets: GameAssets,
+        revenue: GameRevenue,
+        marketplace: Marketplace,
+        cos: COSToken,
+        bnbCap: rollup.bnbDepositCap,
+        cosCap: rollup.cosDepositCap,
+        repaid: rollup.repaid,
+        repaymentBps: rollup.repaymentBps,
+      },
+    ]),
   },
   CertificateSlashing: {
     source: "contracts/layer2/CertificateSlashing.sol",

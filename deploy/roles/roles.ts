@@ -110,7 +110,8 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: 5n,
     name: "RECOVERY",
-    purpose: "resumes lanes and deposits, restores or invalidates epochs, reinstates games and replaces a revoked guardian",
+    purpose:
+      "resumes lanes and deposits, restores or invalidates epochs, reinstates games and replaces a revoked guardian",
     functions: {
       Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"],
       RollupVault: ["resumeDeposits"],
