@@ -89,7 +89,14 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     if (method === "eth_getBalance") return toQuantity(script.wei ?? 0n);
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
-    if (call?.name === "owed") return ROLLUP_VAULT.dynamic.encodeFunctionResult("owed", [script.owed ?? 0n]);
+    const views: Record<string, unknown> = {
+      owed: script.owed ?? 0n,
+      areDepositsStopped: false,
+      depositCapOf: 2n ** 128n - 1n,
+      heldOf: 0n,
+    };
+    const name = call?.name ?? "";
+    if (name in views) return ROLLUP_VAULT.dynamic.encodeFunctionResult(name, [views[name]]);
     return ROLLUP_VAULT.dynamic.encodeFunctionResult("fillOf", [
       call?.args[0] === script.filled ? VENUE.rollup : ZeroAddress,
       false,
