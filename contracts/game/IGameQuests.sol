@@ -120,8 +120,8 @@ interface IGameQuests {
     function grantAchievements(uint256 gameId, address account, uint256 bits) external;
 
     /// @notice Defines a quest. Only sessions that end and achievements that are earned from now on count toward it,
-    /// and it cannot be changed later. The caller must be the developer or an operator of both the quest's game and the
-    /// game to which the reward belongs.
+    /// and it cannot be changed later. Only an account that is the developer or an operator of both the quest's game and
+    /// the reward's game can call this.
     /// @dev Reverts with `NotAuthorizedForGame` for any other caller, and with `GameIsRetired` if the quest's game is
     /// retired. Invalid terms revert with `QuestEndPassed`, `QuestEmpty` or `QuestTooLong`.
     /// @return questId The ID of the new quest. IDs start at 1.
