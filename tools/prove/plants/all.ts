@@ -3,8 +3,9 @@ import type { Method, Suite } from "../suites";
 import { CROSSCHAIN_PLANTS } from "./crosschain";
 import { LAYER2_PLANTS } from "./layer2";
 import { STAKING_PLANTS } from "./staking";
+import { VALIDATOR_PLANTS } from "./validators";
 
-export const PLANTS: Plants = { ...CROSSCHAIN_PLANTS, ...LAYER2_PLANTS, ...STAKING_PLANTS };
+export const PLANTS: Plants = { ...CROSSCHAIN_PLANTS, ...LAYER2_PLANTS, ...STAKING_PLANTS, ...VALIDATOR_PLANTS };
 
 /** Returns the bugs of all suites that use `method`. They are compiled together. */
 export function plantsOf(suites: readonly Suite[], method: Method): readonly Plant[] {
