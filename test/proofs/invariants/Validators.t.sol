@@ -166,11 +166,14 @@ contract ValidatorsCampaign is Campaign {
         _admit(candidate);
     }
 
-    /// @notice Proves an offence of a key in one of the last three sets, and then tries to use that set.
+    /// @notice Proves an offence of a key in one of the last three sets, and then tries to use that set. The offender
+    /// may leave first.
     function offend(uint256 seed) external action(seed) {
         if (_oneIn(2)) return;
         uint64 epoch = _epoch - uint64(_draw(Math.min(_epoch, 3)));
-        _slash(epoch, _anySigner(epoch));
+        address signer = _anySigner(epoch);
+        if (_oneIn(2) && _revoke(_keys[signer].operator)) _publishWhenDue();
+        _slash(epoch, signer);
         if (_oneIn(2)) _publish();
         _openCheck(epoch, EVERYONE);
     }
