@@ -19,6 +19,7 @@ interface Cheats {
     function getRecordedLogs() external returns (Log[] memory);
     function prank(address sender, address origin) external;
     function recordLogs() external;
+    function roll(uint256 number) external;
     function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
     function toString(uint256 value) external pure returns (string memory);
     function warp(uint256 timestamp) external;
