@@ -29,6 +29,7 @@ contract RollupCampaign is BatchCampaign {
     /// @dev This is shorter than `FORCED_AFTER`, so that a freeze can discard batches without a flood of the L1 queue.
     uint32 private constant OPEN_SECONDS = 10 minutes;
     uint256 private constant FORCED_AFTER = 1 hours;
+    uint256 private constant SETUP_BATCHES = 3;
     uint256 private constant SIGNERS = 4;
     uint64 private constant EPOCH = 1;
     /// @dev The offset of the transaction in a forced entry. It follows the time, the kind and the sender.
@@ -42,6 +43,9 @@ contract RollupCampaign is BatchCampaign {
     /// @dev The index in `_records` of each canonical batch.
     uint256[] private _chain;
     bool private _isFrozen;
+    /// @dev In half of the runs, a watcher keeps invalid batches from becoming final. Otherwise most batches would soon
+    /// have an invalid ancestor, and an honest validator would have nothing to certify.
+    bool private _hasWatcher;
     mapping(address poster => uint256) private _bondOf;
     mapping(address poster => bool) private _isLeaving;
     mapping(address poster => uint256) private _lastPostOf;
@@ -57,6 +61,7 @@ contract RollupCampaign is BatchCampaign {
 
     /// @notice Posts a batch that is usually invalid, often between two valid ones.
     function post(uint256 seed) external action(seed) {
+        if (_records.length == SETUP_BATCHES) _hasWatcher = _oneIn(2);
         // A proof freezes the rollup if the parent is old, so a recent parent keeps most runs going.
         if (!_oneIn(8)) _post(_actor(0), !_oneIn(3), false);
         if (_oneIn(2)) _forceTransaction();
@@ -125,7 +130,7 @@ contract RollupCampaign is BatchCampaign {
         for (uint256 i = 0; i < 3; ++i) _deposit(_actor(i));
         _enqueueAsVault(VaultEntry.ofGame(GAME_ID, address(new AnyMoveRules()), 0, 500, 100_000));
         _post(_actor(0), true, false);
-        require(_chain.length == 3);
+        require(_chain.length == SETUP_BATCHES);
     }
 
     function _checkState() internal override {
@@ -150,6 +155,11 @@ contract RollupCampaign is BatchCampaign {
     }
 
     function _finish() internal override {
+        if (_oneIn(4)) {
+            // Proving this batch invalid freezes the rollup, or is one second too early for that.
+            _warpTo(_finalAt(_latest()) + OPEN_SECONDS - _draw(2));
+            _post(_actor(1), true, true);
+        }
         if (_oneIn(2)) _proveLatestFraud();
         _stallAndFreeze();
         for (uint256 i = 0; i < _records.length; ++i) _report(_records[i]);
@@ -239,10 +249,21 @@ contract RollupCampaign is BatchCampaign {
         while (number != 0 && !_records[_chain[number]].isInvalid) --number;
         if (number == 0) return;
         Record storage record = _records[_chain[number]];
-        uint256 segment = _draw(record.claims.length);
-        while (record.claims[segment].forgery == Forgery.None) segment = (segment + 1) % record.claims.length;
         if (_oneIn(4)) _warpTo(_finalAt(record) - _draw(2));
-        _prove(record, segment, false, _oneIn(8));
+        _prove(record, _invalidSegmentOf(record), false, _oneIn(8));
+    }
+
+    /// @dev Has the watcher, if there is one, prove the first invalid batch that would be final at `time`.
+    function _watchUntil(uint256 time) private {
+        for (uint256 number = 0; _hasWatcher && number < _chain.length; ++number) {
+            Record storage record = _records[_chain[number]];
+            if (record.isInvalid && _finalAt(record) <= time) _prove(record, _invalidSegmentOf(record), false, false);
+        }
+    }
+
+    function _invalidSegmentOf(Record storage record) private returns (uint256 segment) {
+        segment = _draw(record.claims.length);
+        while (record.claims[segment].forgery == Forgery.None) segment = (segment + 1) % record.claims.length;
     }
 
     /// @dev Submits a fraud proof. If `isRushed`, its commitment is missing or too young.
@@ -302,6 +323,7 @@ contract RollupCampaign is BatchCampaign {
     /// @dev Stops posting until the rollup can be frozen. Often, the last batches leave an entry waiting, so that they
     /// are not final by then.
     function _stallAndFreeze() private {
+        _watchUntil(type(uint256).max);
         if (!_isFrozen && _oneIn(2)) {
             _post(_actor(0), true, false);
             _deposit(_anyActor());
@@ -449,7 +471,9 @@ contract RollupCampaign is BatchCampaign {
     }
 
     function _warpTo(uint256 time) private {
-        if (time > block.timestamp) VM.warp(time);
+        if (time <= block.timestamp) return;
+        _watchUntil(time);
+        VM.warp(time);
     }
 
     function _sign(uint256 signer, bytes32 batchHash, uint64 number) private view returns (bytes memory) {
