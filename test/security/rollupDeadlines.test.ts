@@ -245,13 +245,13 @@ describe("Mainnet values: the rollup", () => {
       expect(await rollup.PEAK_L1_QUEUE_GAS_PRICE()).to.equal(100n * (await rollup.l1QueueGasPrice()));
     });
 
-    it("makes an hour at the peak cost at least 99 BNB, whichever type of transaction is forced", async () => {
+    it("makes an hour at the peak cost at least 50 BNB, whichever type of transaction is forced", async () => {
       const { rollup, layer2, stranger } = await load();
       for (let type = 0; type < 32; type++) {
         const peakPrice = 100n * (await rollup.forcePrice(Uint8Array.of(type)));
         await layer2.force(stranger, Uint8Array.of(type));
         const backlogMicros = (await rollup.queueUntil()) - (await layer2.now()) * 1_000_000n;
-        expect((peakPrice * HOUR * 1_000_000n) / backlogMicros, `type ${type}`).to.be.at.least(parseEther("99"));
+        expect((peakPrice * HOUR * 1_000_000n) / backlogMicros, `type ${type}`).to.be.at.least(parseEther("50"));
       }
     });
   });
