@@ -335,7 +335,8 @@ describe("Mainnet values: validators and the bridge", () => {
 
     it("releases at most 1,000 tokens at once to a forging quorum, and twice that within a day", async () => {
       const scene = await loadFixture(withLockbox);
-      const [remote, limit] = [new RemoteChain(scene.target), parseEther("1000")];
+      const remote = new RemoteChain(scene.target);
+      const limit = parseEther("1000");
       const first = await timeOf(forge(scene, remote, limit + 1n, limit, 1n));
       expect(await scene.cos.balanceOf(RECIPIENT)).to.equal(limit);
       await sendAt(first + DAY - 1n, () => forge(scene, remote, limit));
