@@ -35,7 +35,7 @@ describe("The sentences of events", () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it("describe mints, burns, single messages and lifted suspensions with sentences of their own", () => {
+  it("describe mints, burns, single messages, lifted suspensions and cleared flags with sentences of their own", () => {
     const account = `0x${"11".repeat(20)}`;
     for (const [name, args, key] of [
       ["TransferSingle", { from: ZERO_ADDRESS, to: account }, "TransferSingle:mint"],
@@ -45,6 +45,10 @@ describe("The sentences of events", () => {
       ["BatchDelivered", { first: "7", last: "8" }, "BatchDelivered"],
       ["SuspensionSet", { account, until: "9" }, "SuspensionSet"],
       ["SuspensionSet", { account, until: "0" }, "SuspensionSet:lifted"],
+      ["DepositsStoppedSet", { stopped: true }, "DepositsStoppedSet"],
+      ["DepositsStoppedSet", { stopped: false }, "DepositsStoppedSet:off"],
+      ["LanePauseSet", { paused: false }, "LanePauseSet:off"],
+      ["SequencerSet", { admitted: false }, "SequencerSet:off"],
       ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
     ] as const)
       expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)

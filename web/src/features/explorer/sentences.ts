@@ -14,13 +14,15 @@ type SentenceKey =
   | { [Name in keyof DeployedAbis]: `${Name}.${EventName<DeployedAbis[Name]>}` }[keyof DeployedAbis];
 
 /** A special case of an event that needs different words. Its sentence has the key `Event:variant`. */
-type Variant = "mint" | "burn" | "removal" | "single" | "lifted";
+type Variant = "mint" | "burn" | "removal" | "single" | "lifted" | "off";
 
 export type EventSentences = Partial<Record<SentenceKey | `${SentenceKey}:${Variant}`, string>>;
 
 export const ZERO_ADDRESS = `0x${"0".repeat(40)}`;
 
-function variantOf({ from, to, size, until, first, last }: IndexedEvent["args"]): Variant | undefined {
+function variantOf(args: IndexedEvent["args"]): Variant | undefined {
+  const { from, to, size, until, first, last, paused, stopped, admitted } = args;
+  if (`${paused ?? stopped ?? admitted}` === "false") return "off";
   if (from === ZERO_ADDRESS) return "mint";
   if (to === ZERO_ADDRESS) return "burn";
   if (`${size}` === "0") return "removal";
@@ -176,7 +178,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   LimitsSet: "The limits of the lane to {chainId_chain} were set",
   MinGasSet: "The minimum gas for messages from {chainId_chain} was set",
   LaneAdded: "A lane to {chainId_chain} opened",
-  LanePauseSet: "The lane to {chainId_chain} was paused or unpaused",
+  LanePauseSet: "The lane to {chainId_chain} was paused",
+  "LanePauseSet:off": "The lane to {chainId_chain} was unpaused",
 
   BatchPosted: "Batch {number} was posted",
   BatchCertified: "Batch {number} was certified",
@@ -187,7 +190,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   BondPaid: "{poster} deposited a sequencer bond of {bond_coin}",
   BondWithdrawn: "{poster} withdrew a sequencer bond of {bond_coin}",
   LeavingAnnounced: "{poster} stopped posting batches",
-  SequencerSet: "The sequencer {sequencer} was admitted or removed",
+  SequencerSet: "The sequencer {sequencer} was admitted",
+  "SequencerSet:off": "The sequencer {sequencer} was removed",
   L1QueueEntryAdded: "Entry {number} was queued for layer 2",
   L1QueueGasPriceSet: "The gas price of the layer 1 queue was set",
   L1QueueFeesWithdrawn: "{to} received {amount_coin} in queue fees",
@@ -203,7 +207,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   FeesClaimed: "Game {gameId} received {amount_asset} in fees from layer 2",
   AssetListed: "{token} was listed for layer 2",
   DepositCapSet: "The deposit cap of layer 2 was set to {cap_asset}",
-  DepositsStoppedSet: "Deposits to layer 2 were stopped or resumed",
+  DepositsStoppedSet: "Deposits to layer 2 were stopped",
+  "DepositsStoppedSet:off": "Deposits to layer 2 were resumed",
   GameListed: "Game {gameId} was listed for layer 2",
   GameClosed: "Game {gameId} was delisted from layer 2",
   GameReopened: "Game {gameId} was listed for layer 2",
