@@ -59,6 +59,12 @@ export class ChainAccess {
     throw failure;
   }
 
+  /** Runs `ask` for every endpoint, and returns the results of those that succeeded. */
+  async survey<Result>(ask: (endpoint: RpcClient) => Promise<Result>): Promise<readonly Result[]> {
+    const outcomes = await Promise.allSettled(this.endpoints.map(ask));
+    return outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
+  }
+
   async view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
     contract: ContractAbi<Abi>,
     to: string,

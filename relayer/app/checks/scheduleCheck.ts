@@ -10,11 +10,15 @@ export interface ScheduleDeps {
 const problemOf = ({ isAdmission }: ScheduledCall): Problem["name"] =>
   isAdmission ? "RecoveryAdmissionScheduled" : "CallScheduled";
 
+/** Identifies one scheduling of an operation, so that a silenced alert does not cover a repetition of the call. */
+const labelOf = ({ id, nonce }: ScheduledCall): string => `${id}/${nonce}`;
+
 /** Checks for calls that are scheduled in a chain's `AccessManager`, so that there is time to cancel a harmful one. */
 export function scheduleCheck(access: ChainAccess, manager: string, { schedules }: ScheduleDeps): StateCheck {
   const { subject, labels } = onChain(access.config);
   const key = { chainId: access.config.chainId, manager };
   const initial = { searchedTo: access.config.startBlock - 1n, gap: undefined, calls: [] };
+  let reader: ScheduleReader | undefined;
   let published: readonly { chain: string; operation: string; problem: string }[] = [];
   return {
     name: "scheduled calls",
@@ -24,24 +28,32 @@ export function scheduleCheck(access: ChainAccess, manager: string, { schedules 
     async read(signal) {
       const stored = (await schedules.load(key)) ?? initial;
       const problems: Problem[] = [];
-      // If the chain cannot be read, the stored calls are reported, so that their alerts return after any restart.
-      const updated = await new ScheduleReader(access, manager, signal).update(stored).catch((error: unknown) => {
+      const reportUnknown = (error: unknown): undefined => {
         const message = unknownState(`the state of the scheduled calls (${subject})`, error);
         problems.push({ name: "StateUnknown", message });
-        return undefined;
-      });
+      };
+      if (reader?.signal !== signal) reader = new ScheduleReader(access, manager, signal);
+      // If the chain cannot be read, the stored calls are reported, so that their alerts return after any restart.
+      const updated = await reader.update(stored).catch(reportUnknown);
+      if (updated?.gapFailure !== undefined) reportUnknown(updated.gapFailure);
       const { calls, gap } = updated ?? stored;
       const shown = calls.slice(0, MAX_CHECKED_CALLS);
       return {
         summary: `scheduled calls ${updated === undefined ? "unknown" : calls.length}`,
         details: [
-          ...shown.map((call) => `${problemOf(call)}: operation ${call.id} from ${call.caller} to ${call.target}`),
+          ...shown.map(
+            (call) => `${problemOf(call)}: operation ${labelOf(call)} from ${call.caller} to ${call.target}`,
+          ),
           ...(gap === undefined ? [] : [`blocks ${gap.from} to ${gap.to} have not been searched yet`]),
         ],
         problems: [...problems, ...callProblems(subject, calls)],
         async record(metrics) {
           for (const series of published) metrics.scheduledCall.remove(series);
-          published = shown.map((call) => ({ chain: labels.chain, operation: call.id, problem: problemOf(call) }));
+          published = shown.map((call) => ({
+            chain: labels.chain,
+            operation: labelOf(call),
+            problem: problemOf(call),
+          }));
           for (const series of published) metrics.scheduledCall.set(series, 1);
           if (updated !== undefined) await schedules.save(key, updated);
         },

@@ -1,9 +1,11 @@
-import { concat, ZeroHash } from "ethers";
+import { AbiCoder, concat, keccak256, ZeroHash } from "ethers";
 import { COUNCIL_ACCESS_MANAGER } from "../../../protocol/abi/councilAccessManager";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
+import type { RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import { LogHistory, type LogSearch } from "../../../runtime/chain/logs/logHistory";
+import { PAGE_BYTES } from "../../../runtime/chain/logs/logPager";
 import { scheduleOf } from "../../../runtime/chain/scheduleOf";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainLog } from "../../../runtime/ports";
@@ -17,49 +19,67 @@ export const MAX_CHECKED_CALLS = 100;
 /** The number of blocks that are searched a second time, in case a lagging RPC endpoint left out their logs. */
 const OVERLAP_BLOCKS = 1_000n;
 
+const min = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 const max = (one: bigint, other: bigint): bigint => (one > other ? one : other);
 
-/** Keeps the list of an `AccessManager`'s pending calls up to date, with a bounded number of requests per update. */
+/** A schedule after an update. */
+export interface UpdatedSchedule extends Schedule {
+  /** Why none of the gap could be searched. It is absent if the node has merely pruned those blocks. */
+  readonly gapFailure?: unknown;
+}
+
+/**
+ * Keeps the list of an `AccessManager`'s pending calls up to date, with a bounded number of requests per update. Use one
+ * reader for all updates, because it learns how many blocks the RPC endpoints serve at once.
+ */
 export class ScheduleReader {
   private readonly history: LogHistory;
 
   constructor(
     private readonly access: ChainAccess,
     private readonly manager: string,
-    private readonly signal: AbortSignal,
+    readonly signal: AbortSignal,
   ) {
     this.history = new LogHistory((method, params) => access.request(method, params, signal), undefined, signal);
   }
 
   /** Adds the calls that were scheduled since `previous` was made, and removes those that have ended. */
-  async update(previous: Schedule): Promise<Schedule> {
+  async update(previous: Schedule): Promise<UpdatedSchedule> {
     const recent = await this.searchNewBlocks(previous);
-    const searched = await this.searchGap(recent);
+    const searched: UpdatedSchedule = await this.searchGap(recent).catch((gapFailure: unknown) => ({
+      ...recent,
+      gapFailure,
+    }));
     return { ...searched, calls: await this.withoutEnded(searched) };
   }
 
   /** Searches back from the finalized block. The blocks that it does not reach are added to the gap. */
   private async searchNewBlocks({ searchedTo, gap, calls }: Schedule): Promise<Schedule> {
     const { number: to } = await this.access.finalBlock(this.signal);
-    const next = searchedTo + 1n;
+    // The position can move back. Otherwise, one false block number would make every later search empty.
+    const next = min(searchedTo, to) + 1n;
     const search = await this.search(max(this.access.config.startBlock, next - OVERLAP_BLOCKS), to);
     if (search.failure !== undefined && search.from > to) {
       throw new RelayerError("LOGS_INCOMPLETE", `the latest logs cannot be read: ${search.failure}`);
     }
-    const hasSkipped = search.from > next;
+    const skippedTo = search.from - 1n;
+    const from = gap?.from ?? next;
+    const last = search.from > next ? skippedTo : min(gap?.to ?? skippedTo, skippedTo);
     return {
-      searchedTo: max(searchedTo, to),
-      gap: hasSkipped ? { from: gap?.from ?? next, to: search.from - 1n } : gap,
+      searchedTo: to,
+      gap: from <= last ? { from, to: last } : undefined,
       calls: [...this.callsIn(search), ...calls],
     };
   }
 
-  /** Searches the newest blocks of the gap. A failure leaves the gap as it is, because the node may have pruned it. */
+  /** Searches the newest blocks of the gap. Throws if none of them can be read, unless the node has pruned them. */
   private async searchGap(schedule: Schedule): Promise<Schedule> {
     const { searchedTo, gap, calls } = schedule;
     if (gap === undefined) return schedule;
-    const search = await this.search(gap.from, gap.to).catch(() => undefined);
-    if (search === undefined) return schedule;
+    const search = await this.search(gap.from, gap.to);
+    if (search.from > gap.to && search.isPruned !== true) {
+      throw new RelayerError("LOGS_INCOMPLETE", `the logs of block ${gap.to} cannot be read: ${search.failure}`);
+    }
     return {
       searchedTo,
       gap: search.from > gap.from ? { from: gap.from, to: search.from - 1n } : undefined,
@@ -67,12 +87,15 @@ export class ScheduleReader {
     };
   }
 
+  /** Searches until it has read `MAX_PAGES` pages, or as much data as one page may hold. */
   private search(from: bigint, to: bigint): Promise<LogSearch> {
     const topics = [COUNCIL_ACCESS_MANAGER.getEvent("OperationScheduled").topicHash];
     let pages = 0;
-    const until = (): boolean => {
+    let bytes = 0;
+    const until = (logs: readonly ChainLog[]): boolean => {
       pages += 1;
-      return pages === MAX_PAGES;
+      for (const { data } of logs) bytes += data.length;
+      return pages === MAX_PAGES || bytes >= PAGE_BYTES;
     };
     return this.history.search({ address: this.manager, topics }, { from, to, until });
   }
@@ -83,28 +106,43 @@ export class ScheduleReader {
   }
 
   private callOf(log: ChainLog): ScheduledCall {
-    const { operationId, caller, target, data } = COUNCIL_ACCESS_MANAGER.decodeEventLog("OperationScheduled", log);
+    const { nonce, caller, target, data } = COUNCIL_ACCESS_MANAGER.decodeEventLog("OperationScheduled", log);
+    // The ID is computed, so that an endpoint cannot attach harmless calldata to the ID of an admission.
+    const id = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "address", "bytes"], [caller, target, data]));
     const { registry } = this.access.config;
     const isAdmission = registry !== undefined && leadsToAdmission(registry, target, data);
-    return { id: operationId, caller, target, isAdmission };
+    return { id, nonce: Number(nonce), block: Number(log.blockNumber), caller, target, isAdmission };
   }
 
   /** Removes duplicates and ended calls. Admissions come first, so that a flood of other calls cannot hide one. */
-  private async withoutEnded({ searchedTo, calls }: Schedule): Promise<readonly ScheduledCall[]> {
-    const unique = [...new Map(calls.map((call) => [call.id, call])).values()];
-    const ordered = unique.sort((a, b) => Number(b.isAdmission) - Number(a.isAdmission));
-    // The block is named, because a lagging node would report that a call which it has not seen yet is not pending.
-    const block = max(searchedTo, (await this.access.finalBlock(this.signal)).number);
-    const manager = { getSchedule: (id: string) => this.getSchedule(id, block) };
+  private async withoutEnded({ calls }: Schedule): Promise<readonly ScheduledCall[]> {
+    const latest = new Map<string, ScheduledCall>();
+    for (const call of calls) {
+      if (call.nonce > (latest.get(call.id)?.nonce ?? 0)) latest.set(call.id, call);
+    }
+    const ordered = [...latest.values()].sort((a, b) => Number(b.isAdmission) - Number(a.isAdmission));
+    const { number: block } = await this.access.finalBlock(this.signal);
     const checked = ordered.slice(0, MAX_CHECKED_CALLS);
-    // A call whose state cannot be read counts as pending, so that an RPC rate limit cannot suppress its alert.
-    const readyTimes = await Promise.all(checked.map(({ id }) => scheduleOf(manager, id).catch(() => undefined)));
-    return [...checked.filter((_, index) => readyTimes[index] !== 0n), ...ordered.slice(MAX_CHECKED_CALLS)];
+    const ended = await Promise.all(checked.map((call) => this.hasEnded(call, block)));
+    return [...checked.filter((_, index) => !ended[index]), ...ordered.slice(MAX_CHECKED_CALLS)];
   }
 
-  private async getSchedule(id: string, block: bigint): Promise<bigint> {
+  /**
+   * Returns true if every endpoint that responds reports that a call is not pending. A call whose state cannot be read
+   * counts as pending, so that an RPC rate limit cannot suppress its alert.
+   */
+  private async hasEnded(call: ScheduledCall, finalBlock: bigint): Promise<boolean> {
+    // The block is named, because a lagging node would report that a call which it has not seen yet is not pending.
+    const block = max(finalBlock, BigInt(call.block));
+    const readyTimes = await this.access.survey((endpoint) =>
+      scheduleOf({ getSchedule: (id) => this.getSchedule(endpoint, id, block) }, call.id),
+    );
+    return readyTimes.length > 0 && readyTimes.every((readyAt) => readyAt === 0n);
+  }
+
+  private async getSchedule(endpoint: RpcClient, id: string, block: bigint): Promise<bigint> {
     const call = { to: this.manager, data: COUNCIL_ACCESS_MANAGER.encodeFunctionData("getSchedule", [id]) };
-    const result = await this.access.request("eth_call", [call, toQuantity(block)], this.signal);
+    const result = await endpoint.request("eth_call", [call, toQuantity(block)], this.signal);
     return decodeCallResult(COUNCIL_ACCESS_MANAGER, "getSchedule", result as string);
   }
 }

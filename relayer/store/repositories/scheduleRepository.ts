@@ -5,6 +5,10 @@ import type { Schema } from "../schema";
 export interface ScheduledCall {
   /** The operation ID, which is the hash of the caller, the target and the calldata. */
   readonly id: string;
+  /** Counts how often this operation has been scheduled, so it tells a repeated call from the earlier one. */
+  readonly nonce: number;
+  /** The number of the block in which the call was scheduled. */
+  readonly block: number;
   readonly caller: string;
   readonly target: string;
   /** True if the call admits a validator by recovery, or lets an account do so with less notice. */

@@ -14,6 +14,8 @@ export interface LogSearch extends BlockRange {
   readonly logs: readonly ChainLog[];
   /** Why the blocks before `from` could not be read. It is absent if the search has read all that it needed. */
   readonly failure?: string;
+  /** True if the cause of `failure` is that the node has pruned those blocks, so that trying again cannot help. */
+  readonly isPruned?: boolean;
 }
 
 export interface SearchOptions {
@@ -35,8 +37,8 @@ const LAGS = [0n, 16n, 256n];
 const NO_LOGS: LogFilter = { address: ZeroAddress, topics: [] };
 
 /**
- * Searches past logs through a single RPC endpoint, for commands that run once. A search goes from the newest block to
- * the oldest, so it can stop early, and a pruned node still yields the logs that it has.
+ * Searches past logs through a single RPC endpoint. A search goes from the newest block to the oldest,
+ * so it can stop early, and a pruned node still yields the logs that it has.
  */
 export class LogHistory {
   private readonly pager: LogPager;
@@ -96,21 +98,23 @@ export class LogHistory {
     const to = newest ?? (await this.head());
     const pages: (readonly ChainLog[])[] = [];
     let next = to;
-    const result = (failure?: string): LogSearch => ({
-      ...{ from: next + 1n, to, logs: pages.reverse().flat() },
-      ...(failure !== undefined && { failure }),
+    const result = (failure?: string, pruned = false): LogSearch => ({
+      from: next + 1n,
+      to,
+      logs: pages.reverse().flat(),
+      ...(failure !== undefined && { failure, isPruned: pruned }),
     });
     if (from > to) return result();
     const oldest = await this.oldestKept(from, to);
     while (next >= oldest) {
-      const page = await this.page(filter, { from: oldest, to: next }).catch(describeError);
+      const page = await this.page(filter, { from: oldest, to: next }).catch((error: unknown) => ({ error }));
       this.signal.throwIfAborted();
-      if (typeof page === "string") return result(page);
+      if ("error" in page) return result(describeError(page.error), rejectionOf(page.error) === "pruned");
       pages.push(page.logs);
       next = page.from - 1n;
       if ((await until?.(page.logs)) === true) return result();
     }
-    return result(oldest > from ? "the node has pruned them" : undefined);
+    return oldest > from ? result("the node has pruned them", true) : result();
   }
 
   /** Returns the first block of a range whose logs the node still has, or the block after the range. */

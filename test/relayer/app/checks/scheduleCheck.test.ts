@@ -1,8 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { concat, parseEther, type BaseContract } from "ethers";
+import { ZeroHash, concat, parseEther, toQuantity, type BaseContract } from "ethers";
 import { stringify } from "yaml";
 import { registerOperator } from "../../../../deploy/operators";
 import { ChainAccess } from "../../../../relayer/app/chainAccess";
@@ -14,6 +15,7 @@ import { Store } from "../../../../relayer/store/store";
 import { CheckMetrics } from "../../../../runtime/metrics/checkMetrics";
 import { systemClock } from "../../../../runtime/systemClock";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
+import { listen } from "../../../support/endpoints/loopback";
 import { namedWallet } from "../../../support/namedWallet";
 import { executeDelayed, fundedAccount, loadMainnet, type Mainnet } from "../../../support/scenes/mainnet";
 import { temporaryFolder } from "../../../support/temporaryFolder";
@@ -31,16 +33,20 @@ describe("The check of scheduled calls", () => {
   let metrics: CheckMetrics;
   /** Sees each request to the RPC endpoint, and can reject it by throwing. */
   let onRequest: (method: string, params: readonly unknown[]) => void;
+  /** Returns what the RPC endpoint responds instead of a result. */
+  let falsify: (method: string, result: unknown) => unknown;
+  const { signal } = new AbortController();
 
   before(async () => {
     endpoint = await startInProcessEndpoint((method, result, params) => {
       onRequest(method, params);
-      return result;
+      return falsify(method, result);
     });
   });
   after(() => endpoint.stop());
   beforeEach(async () => {
     onRequest = () => undefined;
+    falsify = (_, result) => result;
     mainnet = await loadFixture(loadMainnet);
     store = await Store.open({ sqlite: ":memory:" });
     start();
@@ -48,10 +54,10 @@ describe("The check of scheduled calls", () => {
   afterEach(() => store.close());
 
   /** Creates the check as a relayer does when it starts. Only the store remains from the previous start. */
-  function start(): void {
+  function start(rpcUrls = [endpoint.url]): void {
     const folder = temporaryFolder("schedule-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(mainnet.deployment.deploymentFile));
-    const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
+    const chains = [{ name: "home", deployment: "home.json", rpcUrls, finality: "latest" }];
     const config = parseConfig(stringify({ operator: "one", chains }), folder);
     const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
     const { balances, schedules } = store;
@@ -62,7 +68,7 @@ describe("The check of scheduled calls", () => {
 
   /** Runs the check once. Returns its problems, and the alert that each call raises. */
   async function read() {
-    const { problems, record } = await runCheck(check, new AbortController().signal);
+    const { problems, record } = await runCheck(check, signal);
     await record?.(metrics);
     const { values } = await metrics.scheduledCall.get();
     return { problems: problems.map(({ name }) => name), alerts: values.map(({ labels }) => labels.problem) };
@@ -150,6 +156,97 @@ describe("The check of scheduled calls", () => {
     onRequest = (method) => expect(method).not.to.equal("eth_call");
     expect((await read()).alerts).to.deep.equal([CRITICAL]);
   });
+
+  it("changes the alert's label if a cancelled call is scheduled again [SCHEDULE-1]", async () => {
+    const labels = async () => (await metrics.scheduledCall.get()).values.map(({ labels }) => labels.operation);
+    const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
+    await schedule(registry(), admission());
+    await read();
+    expect(await labels()).to.deep.equal([`${id}/1`]);
+    await council().cancelAll(mainnet.multisig);
+    await schedule(registry(), admission());
+    await read();
+    expect(await labels()).to.deep.equal([`${id}/2`]);
+  });
+
+  it("reports later calls after an endpoint has reported a block from the far future [SCHEDULE-1]", async () => {
+    const key = { chainId: BigInt(mainnet.deployment.deploymentFile.chainId), manager: await manager().getAddress() };
+    const future = 10n ** 12n;
+    await store.schedules.save(key, { searchedTo: future, gap: { from: future / 2n, to: future - 9n }, calls: [] });
+    await schedule(registry(), admission());
+    expect(await read()).to.deep.equal({ problems: [CRITICAL], alerts: [CRITICAL] });
+    expect(await store.schedules.load(key)).to.include({
+      searchedTo: BigInt(await time.latestBlock()),
+      gap: undefined,
+    });
+  });
+
+  it("keeps a call if an endpoint reports a block from before it as the latest [SCHEDULE-1]", async () => {
+    const number = toQuantity(await time.latestBlock());
+    await schedule(registry(), admission());
+    await read();
+    falsify = (method, result) => (method === "eth_getBlockByNumber" ? { ...(result as object), number } : result);
+    expect((await read()).alerts).to.deep.equal([CRITICAL]);
+  });
+
+  it("keeps a call if only one of two endpoints reports that it has ended [SCHEDULE-1]", async () => {
+    const honest = await startInProcessEndpoint();
+    try {
+      start([endpoint.url, honest.url]);
+      await schedule(registry(), admission());
+      falsify = (method, result) => (method === "eth_call" ? ZeroHash : result);
+      expect((await read()).alerts).to.deep.equal([CRITICAL]);
+    } finally {
+      await honest.stop();
+    }
+  });
+
+  it("is critical even if an endpoint has served the admission's ID with other calldata [SCHEDULE-1]", async () => {
+    const { selector } = registry().interface.getFunction("admitByRecovery");
+    await schedule(registry(), admission());
+    falsify = (_, result) => JSON.parse(JSON.stringify(result).replaceAll(selector.slice(2), "12345678")) as unknown;
+    await read();
+    falsify = (_, result) => result;
+    expect((await read()).alerts).to.deep.equal([CRITICAL]);
+  });
+
+  it("reports a new call within two rounds if the endpoint times out on wide ranges [SCHEDULE-2]", async () => {
+    const proxy = await listen((request, response) => {
+      const respond = async (): Promise<void> => {
+        const body = await text(request);
+        const { params } = JSON.parse(body) as { params: readonly [{ fromBlock?: string; toBlock?: string }?] };
+        const isWide = Number(params[0]?.toBlock) - Number(params[0]?.fromBlock) > 1_000;
+        if (isWide) response.writeHead(504).end();
+        else response.end(await (await fetch(endpoint.url, { method: "POST", body })).text());
+      };
+      void respond();
+    });
+    try {
+      start([proxy.url]);
+      await mine(16_000);
+      await schedule(registry(), admission());
+      expect((await read()).problems).to.deep.equal(["StateUnknown"]);
+      expect((await read()).alerts).to.deep.equal([CRITICAL]);
+    } finally {
+      await proxy.stop();
+    }
+  });
+
+  for (const [error, problems] of [
+    ["the node refuses", ["StateUnknown"]],
+    ["history has been pruned", []],
+  ] as const) {
+    it(`reports ${problems[0] ?? "no problem"} if the logs of old blocks fail with "${error}"`, async () => {
+      const oldest = await time.latestBlock();
+      await mine(2_000);
+      onRequest = (method, [filter]) => {
+        if (method.endsWith("Receipts") || method.endsWith("Receipt")) throw new Error(error);
+        if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) <= oldest)
+          throw new Error(error);
+      };
+      expect((await read()).problems).to.deep.equal(problems);
+    });
+  }
 
   it("reports a new call at once, and finds an old one in rounds of bounded size [SCHEDULE-2]", async () => {
     const range = 1_000;
