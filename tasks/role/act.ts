@@ -123,11 +123,18 @@ export function doneBefore(context: RoleContext, what: string, call: Call): Prom
   return withExplainedErrors(context.session, async () => findDone(context, await understand(context, what, call)));
 }
 
-/** Returns the Unix time from which the role member can execute a call, or 0 if it has not scheduled the call. */
-export function readyAtOf(context: RoleContext, what: string, call: Call): Promise<bigint> {
+/** The Unix times between which a scheduled call can be executed. `readyAt` is 0 if the call is not scheduled. */
+export interface ExecutionWindow {
+  readonly readyAt: bigint;
+  readonly expiresAt: bigint;
+}
+
+/** Returns the times between which the role member can execute a call. */
+export function executionWindowOf(context: RoleContext, what: string, call: Call): Promise<ExecutionWindow> {
   return withExplainedErrors(context.session, async () => {
     const { manager, operation } = await understand(context, what, call);
-    return scheduleOf(manager, operation);
+    const readyAt = await scheduleOf(manager, operation);
+    return { readyAt, expiresAt: readyAt + (await manager.expiration()) };
   });
 }
 

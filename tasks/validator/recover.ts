@@ -1,10 +1,18 @@
 import { task } from "hardhat/config";
 import { formatTime } from "../explain";
 import { loadDeployed } from "../openDeployment";
-import { actForRole, doneBefore, readyAtOf, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
+import {
+  actForRole,
+  doneBefore,
+  executionWindowOf,
+  withRoleParams,
+  type ExecutionWindow,
+  type RoleArgs,
+  type RoleOutcome,
+} from "../role/act";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
-import { openRegistry, STATUS, STATUS_LABELS, type Validators } from "./registry";
+import { ABSENCE, openRegistry, STATUS, STATUS_LABELS, type Validators } from "./registry";
 
 interface RecoverArgs extends RoleArgs {
   readonly candidate: string;
@@ -12,7 +20,18 @@ interface RecoverArgs extends RoleArgs {
 
 /** What has to happen next in a recovery, and the instruction that is printed for it. */
 interface NextStep {
-  readonly name: "schedule" | "register" | "propose" | "vote" | "wait" | "execute" | "admit" | "outbid" | "publish";
+  readonly name:
+    | "schedule"
+    | "register"
+    | "propose"
+    | "close"
+    | "vote"
+    | "wait"
+    | "execute"
+    | "cancel"
+    | "admit"
+    | "outbid"
+    | "publish";
   readonly text: string;
 }
 
@@ -26,14 +45,14 @@ export interface Recovery {
 }
 
 /** The state of one candidate's admission. All times are Unix seconds. */
-interface Admission {
+interface Admission extends ExecutionWindow {
   readonly candidate: string;
   readonly status: bigint;
   readonly votes: bigint;
   readonly needed: bigint;
   readonly proposalEndsAt: bigint;
-  /** The time from which the admission can be executed, or 0 if it is not scheduled. */
-  readonly readyAt: bigint;
+  /** The jailed operators that can no longer return, but count toward `needed` until they are closed. */
+  readonly closable: readonly string[];
   readonly now: bigint;
 }
 
@@ -53,7 +72,8 @@ withRoleParams(
     const context = { session, args, deploymentFile: await loadDeployed(session), isPreparedLater: true };
     const what = `Admit ${candidate} as a validator by recovery`;
     const call = { to: address, data: registry.interface.encodeFunctionData("admitByRecovery", [candidate]) };
-    const read = async () => readAdmission(session, validators, candidate, await readyAtOf(context, what, call));
+    const read = async () =>
+      readAdmission(session, validators, candidate, await executionWindowOf(context, what, call));
 
     const act = async (admission: Admission): Promise<RoleOutcome | undefined> => {
       if (args.cancel === true) return actForRole(context, what, call);
@@ -66,11 +86,18 @@ withRoleParams(
     const outcome = await act(await read());
 
     const admission = await read();
-    const { status, votes, needed, readyAt } = admission;
+    const { status, votes, needed, readyAt, expiresAt, closable } = admission;
     const next = await nextStep(session, validators, admission);
     session.say(`${candidate}: ${STATUS_LABELS[Number(status)]}`);
     if (!isMember(admission)) session.say(`  votes in favor: ${votes} of the ${needed} needed for a recovery`);
-    if (readyAt !== 0n) session.say(`  the admission can be executed from ${formatTime(readyAt)}`);
+    for (const operator of isMember(admission) ? [] : closable) {
+      session.say(
+        `  ${operator} is jailed, and counts toward the votes needed until it is closed with validator:close`,
+      );
+    }
+    if (readyAt !== 0n) {
+      session.say(`  the admission is scheduled for ${formatTime(readyAt)}, and expires at ${formatTime(expiresAt)}`);
+    }
     if (args.cancel !== true) session.say(`Next step: ${next.text}`);
     return { votes, needed, next: next.name, outcome: outcome?.outcome };
   });
@@ -79,26 +106,42 @@ const isMember = ({ status }: Admission): boolean => status === STATUS.active ||
 
 async function readAdmission(
   session: Session,
-  { registry }: Validators,
+  validators: Validators,
   candidate: string,
-  readyAt: bigint,
+  window: ExecutionWindow,
 ): Promise<Admission> {
+  const { registry } = validators;
   const now = await session.time();
   const { status } = await registry.operatorOf(candidate);
   const { expiresAt: proposalEndsAt } = await registry.proposalOf(candidate);
   const votes = now < proposalEndsAt ? await registry.presentVotes(candidate) : 0n;
   const needed = await registry.recoveryVotesNeeded();
-  return { candidate, status, votes, needed, proposalEndsAt, readyAt, now };
+  const closable = await closableJailed(validators, now);
+  return { ...window, candidate, status, votes, needed, proposalEndsAt, closable, now };
+}
+
+async function closableJailed({ registry }: Validators, now: bigint): Promise<readonly string[]> {
+  if ((await registry.jailed()) === 0n) return [];
+  const closable: string[] = [];
+  for (const operator of await registry.operators()) {
+    const { status, absence } = await registry.operatorOf(operator);
+    const isJailed = status === STATUS.inactive && absence === ABSENCE.missed;
+    if (isJailed && (await registry.closableAt(operator)) <= now) closable.push(operator);
+  }
+  return closable;
 }
 
 function requireAdmissible({ candidate, status }: Admission): void {
   if (status < STATUS.inactive) return;
-  const remedy = status === STATUS.inactive ? "It can return with validator:unjail." : "Choose a new account.";
+  const remedy =
+    status === STATUS.inactive
+      ? "It can return with validator:unjail for seven days after it became inactive. After that, choose a new account."
+      : "Choose a new account.";
   throw new TaskError(`Cannot admit ${candidate} because it is ${STATUS_LABELS[Number(status)]}. ${remedy}`);
 }
 
 async function nextStep(session: Session, validators: Validators, admission: Admission): Promise<NextStep> {
-  const { candidate, status, votes, needed, proposalEndsAt, readyAt, now } = admission;
+  const { candidate, status, votes, needed, proposalEndsAt, readyAt, expiresAt, closable, now } = admission;
   if (isMember(admission)) return stepAfterAdmission(validators, admission);
   if (readyAt === 0n) return { name: "schedule", text: "ADMIN schedules the admission with this task." };
   if (status === STATUS.none) return registrationStep(validators, candidate);
@@ -112,7 +155,11 @@ async function nextStep(session: Session, validators: Validators, admission: Adm
     const reason = "The proposal must be open when the admission is executed, and earlier votes do not count.";
     return { name: "propose", text: `${reason} ${when} renews it with: ${vote}` };
   }
-  const deadline = `before ${formatTime(proposalEndsAt)}`;
+  const deadline = `before ${formatTime(proposalEndsAt < expiresAt ? proposalEndsAt : expiresAt)}`;
+  if (votes < needed && closable.length > 0) {
+    const close = `npx hardhat validator:close --network ${session.network} --validator ${closable[0]}`;
+    return { name: "close", text: `Anyone closes the jailed operators ${deadline}, starting with: ${close}` };
+  }
   if (votes < needed) {
     return { name: "vote", text: `${needed - votes} more of the validators must vote ${deadline} with: ${vote}` };
   }
@@ -131,7 +178,13 @@ async function registrationStep({ nodes }: Validators, candidate: string): Promi
   return { name: "register", text: `${text} ${obstacle}` };
 }
 
-async function stepAfterAdmission({ registry }: Validators, { status }: Admission): Promise<NextStep> {
+async function stepAfterAdmission({ registry }: Validators, { status, readyAt }: Admission): Promise<NextStep> {
+  if (readyAt !== 0n) {
+    return {
+      name: "cancel",
+      text: "The scheduled admission is no longer needed. ADMIN cancels it by adding --cancel.",
+    };
+  }
   if (status === STATUS.standby) {
     return { name: "outbid", text: "The active set is full. Outbid its weakest validator with validator:delegate." };
   }

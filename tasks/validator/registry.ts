@@ -20,6 +20,8 @@ export const STATUS_LABELS = [
 ] as const;
 /** Explanations of why a validator is inactive, indexed by the registry's `Absence` enum. */
 export const ABSENCE_LABELS = ["", "it left the validator set", "it missed attestations"] as const;
+/** The value of the registry's `Absence` enum for an operator that was jailed. */
+export const ABSENCE = { missed: 2n } as const;
 /** The values of the registry's `OperatorStatus` enum that tasks compare against. */
 export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 

@@ -1,12 +1,13 @@
 import { readFile, rm } from "node:fs/promises";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { registerOperator } from "../../deploy/operators";
 import { ADMIN_ROLE } from "../../deploy/roles/roles";
+import { formatTime } from "../../tasks/explain";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import type { Recovery } from "../../tasks/validator/recover";
 import { messagesEvidence } from "../support/contracts/validators";
@@ -166,6 +167,43 @@ describe("validator:recover and its guide", () => {
     await time.increase(DELAY);
     await register(candidate);
     expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
+  });
+
+  it("names the closing of jailed operators as the next step if they raise the votes needed", async () => {
+    const candidate = CANDIDATES[0]!;
+    const jailed = await Promise.all(OPERATORS.slice(1).map(accountOf));
+    const liveness = await registry().liveness();
+    await impersonateAccount(liveness);
+    await setBalance(liveness, parseEther("1"));
+    const asLiveness = registry().connect(await ethers.getSigner(liveness));
+    for (const operator of jailed) await asLiveness.jailMissing(operator);
+    await recover(candidate);
+    await time.increase(DELAY);
+    await register(candidate);
+    await follow("vote", candidate, OPERATORS[0]);
+    expect(await recover(candidate)).to.include({ votes: 1n, needed: 2n, next: "close" });
+
+    for (const { address } of jailed) await run(fixture.file, "validator:close", { validator: address });
+    expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
+  });
+
+  it("gives the expiry of the scheduled call as the deadline if the proposal lasts longer", async () => {
+    const candidate = CANDIDATES[0]!;
+    await recover(candidate);
+    const expiresAt = BigInt((await time.latest()) + DELAY) + (await fixture.deployment.accessManager.expiration());
+    await time.increaseTo(expiresAt - (await registry().VOTING_SECONDS()) / 2n);
+    await register(candidate);
+    const { lines } = await recordingSay(() => recover(candidate, { quiet: false }));
+    expect(lines.at(-1)).to.contain(`must vote before ${formatTime(expiresAt)}`);
+  });
+
+  it("names the cancellation as the next step if the normal vote has admitted the candidate", async () => {
+    const candidate = CANDIDATES[0]!;
+    await recover(candidate);
+    await register(candidate);
+    for (const voter of OPERATORS.slice(0, 3)) await follow("vote", candidate, voter);
+    expect(await recover(candidate)).to.include({ next: "cancel" });
+    expect(await recover(candidate, { cancel: true })).to.include({ next: "publish", outcome: "cancelled" });
   });
 
   it("cancels a scheduled admission, and can schedule it again", async () => {
