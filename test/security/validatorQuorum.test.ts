@@ -492,6 +492,22 @@ describe("Recovery of the validator set, on the mainnet values", () => {
     });
   });
 
+  it("admits nobody if a quorum added idle members before it was slashed, which is a known issue [VAL-14]", async () => {
+    const validators = await loadFixture(deployFive);
+    const hostile = [0, 1, 2, 3];
+    const idle = [OUTSIDER, OUTSIDER + 1];
+    const candidate = OUTSIDER + 2;
+    for (const [admitted, accomplice] of idle.entries()) {
+      await validators.register(accomplice);
+      await validators.vote([...hostile, ...idle.slice(0, admitted)], accomplice);
+      await validators.registry.admit(await operatorOf(accomplice));
+    }
+    await validators.slash(hostile);
+
+    const recovery = validators.recover([4], [candidate]);
+    await expect(recovery).to.be.revertedWithCustomError(validators.registry, "TooFewVotes");
+  });
+
   it("outvotes and jails two of five validators that refuse to sign or have lost all their keys [VAL-14]", async () => {
     const validators = await loadFixture(deployFive);
     const working = [0, 1, 2];

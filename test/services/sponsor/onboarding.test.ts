@@ -234,6 +234,29 @@ describe("The sponsor's guests", () => {
     });
   }
 
+  it("stop blaming the vault for an empty purse once the sponsor cannot afford a refill", async () => {
+    const vault = { ...OPEN_VAULT, areDepositsStopped: true };
+    let spare = FUNDS;
+    const deps: unknown = {
+      config,
+      budget: { day: 3n },
+      clock: { monotonic: () => now },
+      log: { info() {}, warn() {} },
+      runner: { between: async () => true },
+      sequencer: { accountsOf: async () => [] },
+      account: { address: walletOf(0).address, reserve: 0n, spare: async () => spare, view: viewOf(vault) },
+    };
+    const onboarding = new Onboarding(deps as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
+    const { signal } = new AbortController();
+    await onboarding.watch();
+    await onboarding.step(signal);
+    expect(() => onboarding.check()).to.throw("DepositsAreStopped");
+
+    spare = 0n;
+    await onboarding.step(signal);
+    expect(() => onboarding.check()).to.throw(`if ${walletOf(0).address} has more than`);
+  });
+
   it("have a new limit on the next day", async () => {
     const db = await openTables(openSqlite(":memory:"));
     const budget = new Budget(db, config, { now: () => now });
