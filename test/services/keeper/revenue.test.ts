@@ -155,6 +155,8 @@ describe("The keeper's revenue jobs", () => {
     await round();
     expect(await splitter.outstanding(BNB)).to.equal(3n * RAKE);
     expect(await splitter.outstanding(gold)).to.equal(TOKEN_RAKE);
+    // Otherwise, the second game's rake, which the indexer may still list, could be mistaken for the new one.
+    await listed();
 
     await earn(fixture, 1n, RAKE);
     await listed(RAKE);
