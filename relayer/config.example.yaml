@@ -186,6 +186,9 @@ chains:
 #     # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
 #     # address. All clients at one address may send four times as many. This limit is checked first.
 #     perClient: 500
+#     # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
+#     # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
+#     gasMarginPercent: 50
 #     # Number of threads that recover the signers of transactions.
 #     threads: 2
 #     # Number of threads that compute KZG proofs for blobs. On a platform without the native KZG library, a blob takes

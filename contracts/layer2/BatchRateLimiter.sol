@@ -60,19 +60,19 @@ abstract contract BatchRateLimiter is IRollup {
     }
 
     /// @dev Charges a batch to the rate limits on execution work and on state growth (see `RateLimitState`), and adds
-    /// its posting cost to the running total. Reverts if the batch exceeds either limit, or if its `gas` or `nextLeaf`
+    /// its posting cost to the running total. Reverts if the batch exceeds either limit, or if its `work` or `nextLeaf`
     /// counter is lower than that of the previous batch.
     function _charge(LedgerState calldata state, uint256 entries, uint256 segments, uint256 blobs) internal {
         RateLimitState memory before = _rateLimitState;
-        (uint64 gas, uint32 nextLeaf) = (state.gas, state.nextLeaf);
-        if (gas < before.gas) revert CounterFalls(gas, before.gas);
+        (uint64 work, uint32 nextLeaf) = (state.work, state.nextLeaf);
+        if (work < before.work) revert CounterFalls(work, before.work);
         if (nextLeaf < before.nextLeaf) revert CounterFalls(nextLeaf, before.nextLeaf);
         // Nothing overflows because no operand exceeds 64 bits. Nothing underflows because Unix time is far greater
         // than the idle time that can accumulate.
         unchecked {
             uint256 max = block.timestamp * MICROS;
             uint256 busyUntil = Math.max(before.busyUntil, max - _SAVED_MICROS) + _BATCH_MICROS;
-            busyUntil += blobs * _BLOB_MICROS + segments * _SEGMENT_MICROS + (gas - before.gas) / _GAS_PER_MICRO;
+            busyUntil += blobs * _BLOB_MICROS + segments * _SEGMENT_MICROS + (work - before.work) / _GAS_PER_MICRO;
             if (busyUntil > max) revert BatchRateLimitExceeded(busyUntil, max);
 
             max = block.timestamp * MILLIS;
@@ -82,7 +82,7 @@ abstract contract BatchRateLimiter is IRollup {
             if (grownUntil > max) revert LeafRateLimitExceeded(grownUntil, max);
 
             _rateLimitState = RateLimitState(
-                gas,
+                work,
                 nextLeaf,
                 uint56(busyUntil),
                 uint48(grownUntil),
@@ -99,10 +99,10 @@ abstract contract BatchRateLimiter is IRollup {
         }
     }
 
-    /// @dev Resets the `gas` and `nextLeaf` counters to those of `state`, at deployment and after a rollback.
+    /// @dev Resets the `work` and `nextLeaf` counters to those of `state`, at deployment and after a rollback.
     /// `busyUntil` is not reset, because nodes have already done the work of executing the rolled-back batches.
     /// `grownUntil` is cleared, so that one invalid batch cannot use up a week's budget of new leaves.
     function _countFrom(LedgerState memory state) internal {
-        (_rateLimitState.gas, _rateLimitState.nextLeaf, _rateLimitState.grownUntil) = (state.gas, state.nextLeaf, 0);
+        (_rateLimitState.work, _rateLimitState.nextLeaf, _rateLimitState.grownUntil) = (state.work, state.nextLeaf, 0);
     }
 }

@@ -65,7 +65,8 @@ struct FraudProof {
 /// @param batchMicros Microseconds charged per batch.
 /// @param blobMicros Microseconds charged per blob.
 /// @param segmentMicros Microseconds charged per segment.
-/// @param gasPerMicro Game moves are charged one microsecond for every `gasPerMicro` gas that their rules may use.
+/// @param gasPerMicro Units of work (see `LedgerWork`) that are charged as one microsecond. Each gas that a call to a
+/// game's rules may use is one unit.
 /// @param leafMillis Milliseconds charged to the state growth limit per new leaf.
 struct WorkRates {
     uint32 batchMicros;
@@ -79,14 +80,14 @@ struct WorkRates {
 /// slot.
 /// @dev Each batch moves two timestamps forward, one for execution work and one for state growth. Posting reverts if
 /// either would exceed `block.timestamp`.
-/// @param gas Total gas granted to game rules contracts, up to and including the latest batch.
+/// @param work The work counter of the state after the latest batch.
 /// @param nextLeaf Index of the next unused leaf of the state tree after the latest batch.
 /// @param busyUntil Time up to which execution work has been charged, in Unix microseconds. It never decreases.
 /// @param grownUntil Time up to which state growth has been charged, in Unix milliseconds. A rollback resets it.
 /// @param postingGwei A lower bound on the total transaction fees that posters have paid for batches, in gwei. It is
 /// not part of the rate limit. The vault reads it to limit how much it repays for posting.
 struct RateLimitState {
-    uint64 gas;
+    uint64 work;
     uint32 nextLeaf;
     uint56 busyUntil;
     uint48 grownUntil;
@@ -221,7 +222,7 @@ interface IRollup is IPayouts {
     /// @notice The batch exceeds the rate limit on new state leaves. Post it later, or post a smaller batch. Both
     /// arguments are in Unix milliseconds.
     error LeafRateLimitExceeded(uint256 grownUntil, uint256 max);
-    /// @notice The claimed `gas` or `nextLeaf` counter is lower than that of the latest batch.
+    /// @notice The claimed `work` or `nextLeaf` counter is lower than that of the latest batch.
     error CounterFalls(uint256 claimed, uint256 min);
     /// @notice The constructor was given a `WorkRates` value of zero.
     error ZeroRate();

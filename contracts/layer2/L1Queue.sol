@@ -9,6 +9,7 @@ import {Head, IRollup, WorkRates} from "./IRollup.sol";
 import {LedgerMeter} from "./libraries/LedgerMeter.sol";
 import {LedgerQueue} from "./libraries/LedgerQueue.sol";
 import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
+import {LedgerWork} from "./libraries/LedgerWork.sol";
 import {StoredL1QueueEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title L1 queue
@@ -40,7 +41,7 @@ abstract contract L1Queue is IRollup, AccessManaged {
     uint256 private constant RISING_MICROS = 10 minutes * MICROS;
     /// @dev Microseconds added to each entry's estimated execution time, to allow for a sequencer that cannot post in
     /// every block.
-    uint256 private constant SPARE_MICROS = 20_000;
+    uint256 private constant SPARE_MICROS = 36_000;
 
     /// @dev Each entry advances `queueUntil` by `_ENTRY_MICROS`, plus `_CALL_MICROS` for each call to a game's rules
     /// contract that it may make.
@@ -61,10 +62,12 @@ abstract contract L1Queue is IRollup, AccessManaged {
     mapping(uint256 number => uint256) public delayOf;
 
     constructor(WorkRates memory rates) {
-        uint256 batch = uint256(rates.batchMicros) + rates.blobMicros;
-        _ENTRY_MICROS = SPARE_MICROS + 2 * (rates.segmentMicros + batch / MAX_FORCED);
         // `Math.max` avoids a division by zero here. The `BatchRateLimiter` constructor reverts if a rate is zero.
-        _CALL_MICROS = (2 * GameCall.MAX_GAS) / Math.max(rates.gasPerMicro, 1);
+        uint256 gasPerMicro = Math.max(rates.gasPerMicro, 1);
+        uint256 batch = uint256(rates.batchMicros) + rates.blobMicros;
+        uint256 entry = LedgerWork.HEAVIEST_ENTRY / gasPerMicro + rates.segmentMicros + batch / MAX_FORCED;
+        _ENTRY_MICROS = SPARE_MICROS + 2 * entry;
+        _CALL_MICROS = (2 * GameCall.MAX_GAS) / gasPerMicro;
     }
 
     /// @inheritdoc IRollup

@@ -40,19 +40,13 @@ export interface RollupParameters {
 
 type Values = Omit<RollupParameters, "sequencer" | "repaid">;
 
-/**
- * The batch rates for a live network. `npm run bench -- layer2 segments rules` derives the two that differ from the
- * defaults. After changing them, run `npm run bench -- tables` and `npm run snapshot -- gas capacity`.
- */
-export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 10_400n, gasPerMicro: 30n };
-
 const LIVE_ROLLUP: Values = {
   // The bond equals the stake of a core node.
   bond: parseEther("100"),
   // The period is long enough that an attacker cannot prevent a fraud proof by keeping it out of blocks.
   challengeSeconds: 7n * DAY,
   openSeconds: DAY,
-  rates: LIVE_RATES,
+  rates: WORK_RATES,
   // This is twice BSC's minimum gas price, so anyone who fills the queue pays for the work that this causes others.
   l1QueueGasPrice: 100_000_000n,
   // The caps start low, and `ROLLUP_ADMIN` raises them as the rollup proves itself. The BNB cap equals the bond.
@@ -62,13 +56,12 @@ const LIVE_ROLLUP: Values = {
 };
 
 /**
- * The values for a local network. They are the same as on a live network, except for a one-minute challenge period, the
- * default batch rates, and deposit caps that leave room for any experiment.
+ * The values for a local network. They are the same as on a live network, except for a one-minute challenge period and
+ * deposit caps that leave room for any experiment.
  */
 const LOCAL_ROLLUP: Values = {
   ...LIVE_ROLLUP,
   challengeSeconds: MINUTE,
-  rates: WORK_RATES,
   bnbDepositCap: parseEther("1000000"),
   cosDepositCap: parseEther("1000000000"),
 };

@@ -101,7 +101,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function authority() view returns (address)",
   "function batchHashOf(uint64 number) view returns (bytes32)",
   "function certificateDigest(bytes32 batchHash, uint64 number, uint64 epoch) view returns (bytes32)",
-  "function certify((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, uint64 epoch, uint256 signers, bytes signatures)",
+  "function certify((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, uint64 epoch, uint256 signers, bytes signatures)",
   "function commitProof(bytes32 commitment)",
   "function committedAt(bytes32 commitment) view returns (uint256)",
   "function delayOf(uint256 number) view returns (uint256)",
@@ -109,10 +109,10 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function domainSeparator() view returns (bytes32)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function enqueue(bytes entry) payable returns (uint64 number)",
-  "function finalState((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas))",
+  "function finalState((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work))",
   "function force(bytes transaction) payable returns (uint64 number)",
   "function forcePrice(bytes transaction) view returns (uint256)",
-  "function freeze((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) last, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) next)",
+  "function freeze((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) last, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) next)",
   "function head() view returns ((uint40 number, uint40 time, uint40 queue, uint40 postedAt, uint40 blockNumber, uint40 queueLength, bool frozen))",
   "function isCanonicalOrDiscarded(bytes32 batchHash, uint64 number) view returns (bool)",
   "function isCertified(bytes32 batchHash) view returns (bool)",
@@ -123,12 +123,12 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function movesHaltAt(uint64 time) view returns ((uint64 from, uint64 to, uint64 before))",
   "function owed(address account, address token) view returns (uint256)",
   "function payBond() payable",
-  "function postBatch((bytes32 parent, uint64 parentBlock, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime) claim, bytes segments) returns (bytes32 batchHash)",
-  "function postBlobs((bytes32 parent, uint64 parentBlock, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime) claim, uint32 segments) returns (bytes32 batchHash)",
+  "function postBatch((bytes32 parent, uint64 parentBlock, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime) claim, bytes segments) returns (bytes32 batchHash)",
+  "function postBlobs((bytes32 parent, uint64 parentBlock, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime) claim, uint32 segments) returns (bytes32 batchHash)",
   "function posterOf(address account) view returns ((uint128 bond, uint64 leavingAt, bool sequencer))",
-  "function proveFraud(((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) parent, uint256 segment, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) before, bytes opening, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness, address prover, bytes32 salt) proof)",
+  "function proveFraud(((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) parent, uint256 segment, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) before, bytes opening, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness, address prover, bytes32 salt) proof)",
   "function queueUntil() view returns (uint64)",
-  "function rateLimitState() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
+  "function rateLimitState() view returns ((uint64 work, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
   "function setAuthority(address newAuthority)",
   "function setL1QueueGasPrice(uint256 weiPerGas)",
   "function setMovesHalt(uint64 from, uint64 to)",
@@ -163,7 +163,7 @@ export interface RollupAbi {
     authority: { args: readonly []; outputs: readonly [string] };
     batchHashOf: { args: readonly [number: Integer]; outputs: readonly [Bytes] };
     certificateDigest: { args: readonly [batchHash: Bytes, number: Integer, epoch: Integer]; outputs: readonly [Bytes] };
-    certify: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, epoch: Integer, signers: Integer, signatures: Bytes]; outputs: readonly [] };
+    certify: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, epoch: Integer, signers: Integer, signatures: Bytes]; outputs: readonly [] };
     commitProof: { args: readonly [commitment: Bytes]; outputs: readonly [] };
     committedAt: { args: readonly [commitment: Bytes]; outputs: readonly [Integer] };
     delayOf: { args: readonly [number: Integer]; outputs: readonly [Integer] };
@@ -171,10 +171,10 @@ export interface RollupAbi {
     domainSeparator: { args: readonly []; outputs: readonly [Bytes] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
     enqueue: { args: readonly [entry: Bytes]; outputs: readonly [number: Integer] };
-    finalState: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [{ root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }] };
+    finalState: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [{ root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }] };
     force: { args: readonly [transaction: Bytes]; outputs: readonly [number: Integer] };
     forcePrice: { args: readonly [transaction: Bytes]; outputs: readonly [Integer] };
-    freeze: { args: readonly [last: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, next: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [] };
+    freeze: { args: readonly [last: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, next: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [] };
     head: { args: readonly []; outputs: readonly [{ number: Integer; time: Integer; queue: Integer; postedAt: Integer; blockNumber: Integer; queueLength: Integer; frozen: boolean }] };
     isCanonicalOrDiscarded: { args: readonly [batchHash: Bytes, number: Integer]; outputs: readonly [boolean] };
     isCertified: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
@@ -185,12 +185,12 @@ export interface RollupAbi {
     movesHaltAt: { args: readonly [time: Integer]; outputs: readonly [{ from: Integer; to: Integer; before: Integer }] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     payBond: { args: readonly []; outputs: readonly [] };
-    postBatch: { args: readonly [claim: { parent: Bytes; parentBlock: Integer; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer }, segments: Bytes]; outputs: readonly [batchHash: Bytes] };
-    postBlobs: { args: readonly [claim: { parent: Bytes; parentBlock: Integer; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer }, segments: Integer]; outputs: readonly [batchHash: Bytes] };
+    postBatch: { args: readonly [claim: { parent: Bytes; parentBlock: Integer; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer }, segments: Bytes]; outputs: readonly [batchHash: Bytes] };
+    postBlobs: { args: readonly [claim: { parent: Bytes; parentBlock: Integer; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer }, segments: Integer]; outputs: readonly [batchHash: Bytes] };
     posterOf: { args: readonly [account: string]; outputs: readonly [{ bond: Integer; leavingAt: Integer; sequencer: boolean }] };
-    proveFraud: { args: readonly [proof: { batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; parent: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; segment: Integer; before: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; opening: Bytes; witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }; prover: string; salt: Bytes }]; outputs: readonly [] };
+    proveFraud: { args: readonly [proof: { batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; parent: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; segment: Integer; before: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; opening: Bytes; witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }; prover: string; salt: Bytes }]; outputs: readonly [] };
     queueUntil: { args: readonly []; outputs: readonly [Integer] };
-    rateLimitState: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
+    rateLimitState: { args: readonly []; outputs: readonly [{ work: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setL1QueueGasPrice: { args: readonly [weiPerGas: Integer]; outputs: readonly [] };
     setMovesHalt: { args: readonly [from: Integer, to: Integer]; outputs: readonly [] };

@@ -12,13 +12,13 @@ export const ROLLUP_VERIFIER = new ContractAbi<RollupVerifierAbi>([
   "error SiblingsMissing(uint256 given)",
   "error WrongRoot(bytes32 given, bytes32 expected)",
   "function SESSIONS() view returns (address)",
-  "function execute((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, (uint256 time, uint256 queueTime, uint256 queueTo, (uint64 from, uint64 to, uint64 before) movesHalt, bytes32 separator) context, bytes body, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) stateAfter, uint256[] results)",
+  "function execute((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) state, (uint256 time, uint256 queueTime, uint256 queueTo, (uint64 from, uint64 to, uint64 before) movesHalt, bytes32 separator) context, bytes body, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 work) stateAfter, uint256[] results)",
 ]);
 
 export interface RollupVerifierAbi {
   functions: {
     SESSIONS: { args: readonly []; outputs: readonly [string] };
-    execute: { args: readonly [state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }, context: { time: Integer; queueTime: Integer; queueTo: Integer; movesHalt: { from: Integer; to: Integer; before: Integer }; separator: Bytes }, body: Bytes, witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }]; outputs: readonly [stateAfter: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }, results: readonly Integer[]]; named: { stateAfter: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; results: readonly Integer[] } };
+    execute: { args: readonly [state: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }, context: { time: Integer; queueTime: Integer; queueTo: Integer; movesHalt: { from: Integer; to: Integer; before: Integer }; separator: Bytes }, body: Bytes, witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }]; outputs: readonly [stateAfter: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }, results: readonly Integer[]]; named: { stateAfter: { root: Bytes; nextLeaf: Integer; queue: Integer; work: Integer }; results: readonly Integer[] } };
   };
   events: Record<never, never>;
   errors: {

@@ -207,7 +207,7 @@ export type Certifiers = z.infer<typeof certifiersSchema>;
 const batchHeader = z.object({
   number: amount,
   parent: hash,
-  state: z.object({ root: hash, nextLeaf: count, queue: amount, gas: amount }),
+  state: z.object({ root: hash, nextLeaf: count, queue: amount, work: amount }),
   time: amount,
   queueTime: amount,
   postedAt: amount,

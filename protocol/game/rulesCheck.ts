@@ -36,10 +36,10 @@ export function rejectionReason(code: Uint8Array): string | undefined {
   ].join("\n");
 }
 
-/** Describes the layer 2 throughput that a game's `callGas` allows at the rates of a local network. */
+/** Describes the layer 2 throughput that a game's `callGas` allows if its calls use all of it. */
 export function describeCallGas(callGas: number): string {
   const perSecond = (WORK_RATES.gasPerMicro * MICROS) / BigInt(callGas);
-  return `each call gets ${callGas} gas, so a local layer 2 can execute at most ${perSecond} such calls per second`;
+  return `each call gets ${callGas} gas, and layer 2 can execute at most ${perSecond} calls per second that use all of it`;
 }
 
 /**

@@ -9,8 +9,8 @@ export interface StateHeader {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
-  /** The cumulative gas granted to calls of game rules so far. */
-  readonly gas: bigint;
+  /** The total work that executing all segments so far has caused a follower (see `batches/work.ts`). */
+  readonly work: bigint;
 }
 
 /** A batch that was posted to layer 1. Mirrors `contracts/layer2/types/Batch.sol`. */
@@ -48,7 +48,7 @@ export function batchHash(crypto: LedgerCrypto, batch: Batch): Uint8Array {
     state.root,
     state.nextLeaf,
     state.queue,
-    state.gas,
+    state.work,
     batch.time,
     batch.queueTime,
     batch.postedAt,
@@ -132,16 +132,16 @@ export function decodeSegments(bytes: Uint8Array, last: Uint8Array): readonly Po
 }
 
 /**
- * Computes the hash of a layer 2 state, which commits to its root, next leaf index, L1 queue position and cumulative
- * gas.
+ * Computes the hash of a layer 2 state, which commits to its root, next leaf index, L1 queue position and work
+ * counter.
  */
-export function stateHash(crypto: LedgerCrypto, { root, nextLeaf, queue, gas }: StateHeader): Uint8Array {
+export function stateHash(crypto: LedgerCrypto, { root, nextLeaf, queue, work }: StateHeader): Uint8Array {
   const bytes = new Uint8Array(52);
   bytes.set(root, 0);
   const numbers = new DataView(bytes.buffer);
   numbers.setUint32(32, nextLeaf);
   numbers.setBigUint64(36, queue);
-  numbers.setBigUint64(44, gas);
+  numbers.setBigUint64(44, work);
   return crypto.keccak256(bytes);
 }
 

@@ -87,6 +87,11 @@ export interface SequencerConfig {
   readonly wagers?: boolean | undefined;
   /** The maximum number of transactions per second from one client. An IP address may send four times as many. */
   readonly perClient: number;
+  /**
+   * The gas that the posted limit of a call to a game's rules leaves beyond what the call has used, in percent. If false,
+   * no limits are posted.
+   */
+  readonly gasMarginPercent: number | false;
   readonly threads: number;
   readonly kzgThreads: number;
   readonly receipts: number;

@@ -172,6 +172,12 @@ export const sequencerSchema = z.strictObject({
     .default([{ asset: 0, stake: 0.01 }]),
   wagers: z.boolean("Expected true or false").default(true),
   perClient: whole(1, 1_000_000).default(500),
+  gasMarginPercent: z
+    .union(
+      [whole(0, 10_000), z.literal(false)],
+      "Expected a percentage from 0 to 10000, or false to post no gas limits",
+    )
+    .default(50),
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),
   receipts: whole(1_000, 10_000_000).default(200_000),

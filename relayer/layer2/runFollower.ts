@@ -24,7 +24,7 @@ import { Replica } from "./replica/replica";
 import { MemoryStorage, type ReplicaStorage } from "./replica/replicaStorage";
 import { RollupReaders } from "./follower/rollupReaders";
 import { type RollupProgress } from "./follower/nodeMessages";
-import type { ParallelRecovery } from "./signatures/recoveryThread";
+import type { SignatureRecovery } from "./signatures/signatureBatch";
 import { StartingState, type StateSources } from "./startingState";
 import { keepPruning, type PruningStep } from "../store/retention/keepPruning";
 
@@ -50,7 +50,7 @@ export interface RollupDeps extends StateSources {
   readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
   readonly blobProver: BlobProver;
   /** Recovers transaction signers in another thread. If absent, they are recovered in the current thread. */
-  readonly recovery?: ParallelRecovery;
+  readonly recovery?: SignatureRecovery;
   /** A directory for the rules bytecode that does not fit in memory. If absent, it is read from the store again. */
   readonly directory?: string;
   readonly clock: Clock;

@@ -198,7 +198,7 @@ export const parseSession = (json: unknown): L2Session | undefined => SESSION.sa
 const BATCH = z.object({
   number: whole,
   parent: hex,
-  state: z.object({ root: hex, nextLeaf: index, queue: whole, gas: whole }),
+  state: z.object({ root: hex, nextLeaf: index, queue: whole, work: whole }),
   time: whole,
   queueTime: whole,
   postedAt: whole,

@@ -30,10 +30,10 @@ export async function createRulesEvm(api?: WebAssemblyApi): Promise<RulesEvm> {
  * Implements `Rules` by executing a rules contract's deployed bytecode. The caller must first check with `inspectCode`
  * that the code contains no forbidden opcode.
  */
-export class EvmRules implements Rules {
+export class EvmRules<Code = Uint8Array> implements Rules {
   constructor(
-    private readonly evm: RulesEvm,
-    private readonly code: Uint8Array,
+    private readonly evm: RulesEvm<Code>,
+    private readonly code: Code,
     private readonly callGas = MAX_CALL_GAS,
     private readonly maxInputBytes = MAX_INPUT_BYTES,
   ) {}

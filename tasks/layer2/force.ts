@@ -22,7 +22,7 @@ withCommonParams(
     const { rollup } = contracts;
     const reader = new WireReader(isHexString(args.signed, true) ? getBytes(args.signed) : new Uint8Array());
     const signed = readSigned(reader);
-    if (signed === undefined || signed.at !== undefined || reader.left !== 0) {
+    if (signed === undefined || reader.left !== 0) {
       throw new TaskError(`--signed ${args.signed}: expected exactly one complete signed layer 2 transaction, in hex.`);
     }
     const price = await rollup.forcePrice(args.signed);

@@ -21,7 +21,7 @@ const ACCOUNT = "0x000000000000000000000000000000000000000A";
 
 describe("ContractAbi", () => {
   it("encodes a call as ethers does, with a struct given by its field names", () => {
-    const state = { root: ZeroHash, nextLeaf: 1, queue: 2n, gas: 3n };
+    const state = { root: ZeroHash, nextLeaf: 1, queue: 2n, work: 3n };
     const claim = { queueTime: 6n, time: 5n, state, parentBlock: 4n, parent: new Uint8Array(32) };
     const positional = [[ZeroHash, 4, [ZeroHash, 1, 2, 3], 5, 6], 7];
     expect(ROLLUP.encodeFunctionData("postBlobs", [claim, 7])).to.equal(

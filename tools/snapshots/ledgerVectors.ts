@@ -213,7 +213,7 @@ async function segments(): Promise<unknown> {
         return result;
       },
     };
-    const { root, nextLeaf, queue, gas } = ledger.state();
+    const { root, nextLeaf, queue, work } = ledger.state();
     const { entries, time, queueTime, movesHalt } = segment;
     const context = { time, queueTime, queueTo: queue + BigInt(entries.length - segment.leftBehind), movesHalt };
     const body = bodyOf(segment);
@@ -223,7 +223,7 @@ async function segments(): Promise<unknown> {
     ledger.commit(run.queue);
     const after = ledger.state();
     vectors.push({
-      before: { root, nextLeaf, queue, gas },
+      before: { root, nextLeaf, queue, work },
       context,
       body,
       witness: {
@@ -234,7 +234,7 @@ async function segments(): Promise<unknown> {
       },
       answers,
       results: [...run.entries, ...run.transactions],
-      after: { root: after.root, nextLeaf: after.nextLeaf, queue: after.queue, gas: after.gas, hash: after.hash },
+      after: { root: after.root, nextLeaf: after.nextLeaf, queue: after.queue, work: after.work, hash: after.hash },
     });
   }
   return { rules: { address: RULES, code: deployedBytecode }, segments: vectors };

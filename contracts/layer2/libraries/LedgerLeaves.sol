@@ -5,12 +5,12 @@ pragma solidity 0.8.30;
 /// @param indices The leaves' indices in the state tree, in strictly ascending order.
 /// @param leaves The bytes of the leaf at each index. An empty leaf has length zero.
 /// @param next The lowest leaf index that has never been used.
-/// @param gas Total gas granted so far to calls of game rules contracts.
+/// @param work The work counter. See `LedgerWork`.
 struct Leaves {
     uint256[] indices;
     bytes[] leaves;
     uint256 next;
-    uint256 gas;
+    uint256 work;
 }
 
 /// @title Layout of the layer 2 state leaves, and access to them in memory

@@ -12,18 +12,22 @@ export interface WorkRates {
   readonly batchMicros: bigint;
   readonly blobMicros: bigint;
   readonly segmentMicros: bigint;
-  /** The amount of gas granted to game rules that is charged as one microsecond. */
+  /** The units of work (see `work.ts`) that are charged as one microsecond. A call to rules adds its gas limit. */
   readonly gasPerMicro: bigint;
   /** The number of milliseconds charged to the leaf growth limit for each new state leaf. */
   readonly leafMillis: bigint;
 }
 
-/** Default rates of a deployment. */
+/**
+ * The rates of every deployment. A validator with two cores of a 2.0 GHz Intel Xeon needs at most half of the time that
+ * they charge, which `npm run bench -- layer2` measures. After changing them, run that benchmark and
+ * `npm run snapshot -- gas capacity`.
+ */
 export const WORK_RATES: WorkRates = {
-  batchMicros: 100_000n,
+  batchMicros: 50_000n,
   blobMicros: 10_000n,
-  segmentMicros: 1_750n,
-  gasPerMicro: 20n,
+  segmentMicros: 300n,
+  gasPerMicro: 16n,
   leafMillis: 490n,
 };
 
@@ -34,11 +38,11 @@ export interface RateLimitParams {
 }
 
 /**
- * The state of the batch rate limit after a batch, as returned by `Rollup.rateLimitState`. It includes the gas and leaf
+ * The state of the batch rate limit after a batch, as returned by `Rollup.rateLimitState`. It includes the work and leaf
  * counters of that batch's state.
  */
 export interface RateLimitState {
-  readonly gas: bigint;
+  readonly work: bigint;
   readonly nextLeaf: bigint;
   /** The Unix time, in microseconds, up to which the budget for execution work has been used. */
   readonly busyUntil: bigint;
@@ -47,11 +51,11 @@ export interface RateLimitState {
 }
 
 /**
- * The quantities of a batch that the rate limit charges for. `gas` and `nextLeaf` are the counters of the state after
+ * The quantities of a batch that the rate limit charges for. `work` and `nextLeaf` are the counters of the state after
  * the batch.
  */
 export interface BatchLoad {
-  readonly gas: bigint;
+  readonly work: bigint;
   readonly nextLeaf: number;
   readonly entries: number;
   readonly segments: number;
@@ -87,12 +91,12 @@ export function charged(
 ): RateLimitState {
   const nextLeaf = BigInt(load.nextLeaf);
   const data = rates.batchMicros + BigInt(load.blobs) * rates.blobMicros + BigInt(load.segments) * rates.segmentMicros;
-  const rules = max(0n, load.gas - before.gas) / rates.gasPerMicro;
+  const execution = max(0n, load.work - before.work) / rates.gasPerMicro;
   const leaves = max(0n, nextLeaf - before.nextLeaf - BigInt(FREE_LEAVES_PER_ENTRY * load.entries));
   return {
-    gas: load.gas,
+    work: load.work,
     nextLeaf,
-    busyUntil: max(before.busyUntil, now * MICROS - savedMicros(challengeSeconds)) + data + rules,
+    busyUntil: max(before.busyUntil, now * MICROS - savedMicros(challengeSeconds)) + data + execution,
     grownUntil: max(before.grownUntil, (now - MAX_SAVED_GROWTH_SECONDS) * MILLIS) + leaves * rates.leafMillis,
   };
 }

@@ -2,7 +2,10 @@
  * A request to call a game's rules contract. The state transition does not run EVM bytecode itself. It yields this
  * request, and its caller executes the call and passes the result back.
  */
-export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number } & (
+export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number } & RulesQuestion;
+
+/** The function of a rules contract that is called, with its arguments. */
+export type RulesQuestion =
   | {
       readonly call: "start";
       readonly setup: Uint8Array;
@@ -12,8 +15,7 @@ export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number }
     }
   | { readonly call: "play"; readonly state: Uint8Array; readonly player: number; readonly move: Uint8Array }
   | { readonly call: "expire"; readonly state: Uint8Array }
-  | { readonly call: "outcome"; readonly state: Uint8Array; readonly players: number }
-);
+  | { readonly call: "outcome"; readonly state: Uint8Array; readonly players: number };
 
 /**
  * The return data of a call to a rules contract, decoded in the same way as in `GameCall`. Undefined if the call failed

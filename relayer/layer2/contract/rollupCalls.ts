@@ -49,8 +49,8 @@ export function abiBatch(batch: Batch): AbiBatch {
   };
 }
 
-export function abiState({ root, nextLeaf, queue, gas }: StateHeader): AbiBatch["state"] {
-  return { root: hexlify(root), nextLeaf, queue, gas };
+export function abiState({ root, nextLeaf, queue, work }: StateHeader): AbiBatch["state"] {
+  return { root: hexlify(root), nextLeaf, queue, work };
 }
 
 /** Decoded call that posts a batch. */
@@ -83,12 +83,12 @@ export function decodePosting(input: string): PostingCall | undefined {
     // Decode only the first words, which both functions share. ethers would need 60 ms for a full batch's segments.
     const head = input.slice(SELECTOR, SELECTOR + HEAD_WORDS * WORD);
     const [claim, count] = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs.selector}${head}`);
-    const { root, nextLeaf, queue, gas } = claim.state;
+    const { root, nextLeaf, queue, work } = claim.state;
     return {
       claim: {
         parent: getBytes(claim.parent),
         parentBlock: claim.parentBlock,
-        state: { root: getBytes(root), nextLeaf: Number(nextLeaf), queue, gas },
+        state: { root: getBytes(root), nextLeaf: Number(nextLeaf), queue, work },
         time: claim.time,
         queueTime: claim.queueTime,
       },
@@ -120,7 +120,7 @@ export function firstBatch(block: { readonly number: bigint; readonly timestamp:
   return {
     number: 0n,
     parent: new Uint8Array(32),
-    state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
+    state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, work: 0n },
     time,
     queueTime: time,
     postedAt: time,

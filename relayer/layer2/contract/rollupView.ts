@@ -57,8 +57,8 @@ export class RollupView {
   }
 
   async rateLimitState(block: VerifiedBlock, signal: AbortSignal): Promise<RateLimitState> {
-    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read("rateLimitState", [], block, signal);
-    return { gas, nextLeaf, busyUntil, grownUntil };
+    const { work, nextLeaf, busyUntil, grownUntil } = await this.contract.read("rateLimitState", [], block, signal);
+    return { work, nextLeaf, busyUntil, grownUntil };
   }
 
   batchHash(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<string> {

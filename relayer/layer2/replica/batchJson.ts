@@ -11,7 +11,7 @@ export const uint32 = z.int().min(0).max(0xffffffff);
 export const batchCodec = z.strictObject({
   number: uint64,
   parent: bytesOf(32),
-  state: z.strictObject({ root: bytesOf(32), nextLeaf: uint32, queue: uint64, gas: uint64 }),
+  state: z.strictObject({ root: bytesOf(32), nextLeaf: uint32, queue: uint64, work: uint64 }),
   time: uint64,
   queueTime: uint64,
   postedAt: uint64,

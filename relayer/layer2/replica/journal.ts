@@ -50,9 +50,9 @@ function moveTo(
       `internal error: cannot move the ledger to batch ${to}, because the journal does not contain that batch`,
     );
   }
-  const { nextLeaf, queue, gas } = reached.batch.state;
+  const { nextLeaf, queue, work } = reached.batch.state;
   const leaves = changedLeaves(journal.changes(by), side, (index) => ledger.bytes(index));
-  ledger.revert({ leaves, nextLeaf, queue, gas });
+  ledger.revert({ leaves, nextLeaf, queue, work });
   // Compute the root now to bound memory, because the tree tracks every change until then.
   ledger.state();
 }

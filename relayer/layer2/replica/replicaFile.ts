@@ -116,8 +116,8 @@ export class ReplicaFile implements ReplicaStorage {
  * ledger's root does not match the batch.
  */
 function standAt(ledger: Ledger, { batch }: KnownBatch): void {
-  const { nextLeaf, queue, gas, root } = batch.state;
-  ledger.revert({ leaves: new Map(), nextLeaf, queue, gas });
+  const { nextLeaf, queue, work, root } = batch.state;
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, work });
   if (Buffer.compare(ledger.state().root, root) !== 0)
     throw damagedState(`batch ${batch.number} has an unexpected root`);
 }

@@ -194,14 +194,15 @@ export function optionsOf(
   const { mode, batch, quotas } = config;
   const limits = hardLimits(mode, batch.blobs);
   const work = { rates, challengeSeconds };
-  const { gas, entries } = workLimits(work);
+  const affordable = workLimits(work);
   return {
     limits: {
       ...limits,
       transactions: batch.transactions,
       bytes: Math.min(limits.bytes, batch.bytes ?? limits.bytes),
-      entries: Math.min(limits.entries, entries, batch.entries),
-      gas,
+      entries: Math.min(limits.entries, affordable.entries, batch.entries),
+      work: affordable.work,
+      gasMargin: config.gasMarginPercent,
       ageMs: batch.ageMs,
       ageBehindMs: Math.max(batch.ageMs, AGE_BEHIND_MS),
       emptyAgeMs: Math.min(batch.ageMs, MAX_EMPTY_AGE_MS),

@@ -1,4 +1,5 @@
 import { setImmediate } from "node:timers/promises";
+import { workOfTransaction } from "../../../protocol/layer2/batches/work";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { orAborted } from "../../../runtime/async/abort";
@@ -525,7 +526,7 @@ export class Sequencer {
       const state = { leaf, clock: header.time, reservations };
       const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options);
       if (seat !== undefined && "code" in seat) {
-        candidate.charge(0n, false);
+        candidate.charge({ gas: 0, work: workOfTransaction(transaction.kind) }, false);
         return { hash, rejected: seat };
       }
       const nonce = nonceOf(engine, candidate);
@@ -535,7 +536,7 @@ export class Sequencer {
         await this.sealer.begin(recovered, signal);
         continue;
       }
-      candidate.charge(execution.gas, execution.result === RESULT.Applied);
+      candidate.charge(execution, execution.result === RESULT.Applied);
       if (execution.result === RESULT.Applied) {
         const session = seat && execution.changes.find(({ after }) => after?.kind === "Session");
         if (seat !== undefined && session !== undefined) reservations.book(session.index, seat);

@@ -21,6 +21,7 @@ const KEY_BYTES = 6;
  */
 export class KnownSigners implements LedgerCrypto {
   readonly keccak256: LedgerCrypto["keccak256"];
+  readonly pairs: LedgerCrypto["pairs"];
   private readonly known = new Map<number, Known>();
 
   constructor(
@@ -28,6 +29,7 @@ export class KnownSigners implements LedgerCrypto {
     private readonly capacity = CAPACITY,
   ) {
     this.keccak256 = crypto.keccak256;
+    this.pairs = crypto.pairs;
   }
 
   /** Number of cached signers. */

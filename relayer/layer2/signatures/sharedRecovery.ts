@@ -1,5 +1,4 @@
 import type { KnownSigners } from "./knownSigners";
-import type { ParallelRecovery } from "./recoveryThread";
 import type { SignatureRecovery } from "./signatureBatch";
 
 /**
@@ -7,14 +6,14 @@ import type { SignatureRecovery } from "./signatureBatch";
  * number of recoveries. A signer is reused only for the same digest and signature, so results are unaffected.
  */
 export function sharedRecovery(
-  recovery: SignatureRecovery,
-  parallel: ParallelRecovery,
+  sequencer: SignatureRecovery,
+  follower: SignatureRecovery,
   memory: KnownSigners,
-): { readonly ofSequencer: SignatureRecovery; readonly ofFollower: ParallelRecovery } {
+): { readonly ofSequencer: SignatureRecovery; readonly ofFollower: SignatureRecovery } {
   return {
     ofSequencer: {
       recover: async (items) => {
-        const addresses = await recovery.recover(items);
+        const addresses = await sequencer.recover(items);
         // Copy each signature. It is a view into its request's buffer, which would otherwise stay in memory.
         const copies = items.map(({ digest, signature }) => ({ digest, signature: new Uint8Array(signature) }));
         memory.learn(copies, addresses);
@@ -22,9 +21,11 @@ export function sharedRecovery(
       },
     },
     ofFollower: {
-      recover: (digest, signature, meanwhile) => {
-        const known = memory.take(digest, signature);
-        return known === undefined ? parallel.recover(digest, signature, meanwhile) : known.address;
+      recover: async (items) => {
+        const known = items.map(({ digest, signature }) => memory.take(digest, signature));
+        const recovered = await follower.recover(items.filter((_, i) => known[i] === undefined));
+        let next = 0;
+        return known.map((each) => (each === undefined ? recovered[next++] : each.address));
       },
     },
   };

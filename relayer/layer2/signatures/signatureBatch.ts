@@ -14,10 +14,10 @@ export interface SignatureRecovery {
 
 const DIGEST_BYTES = 32;
 /** Size of one packed item: the digest followed by the signature. */
-export const ITEM_BYTES = 96;
+const ITEM_BYTES = 96;
 const ADDRESS_BYTES = 20;
 /** Size of one packed result: a success flag byte followed by the address. */
-export const RESULT_BYTES = 1 + ADDRESS_BYTES;
+const RESULT_BYTES = 1 + ADDRESS_BYTES;
 
 /** Packs items into one buffer, so that they can be copied to another thread in a single operation. */
 export function packItems(items: readonly SignatureItem[]): Uint8Array<ArrayBuffer> {

@@ -11,17 +11,25 @@ const ITEMS_IN_MESSAGE = 128;
 
 /** Recovers signers in worker threads while the calling thread executes transactions. */
 export class SignatureWorkers {
-  private constructor(private readonly threads: readonly JobThread<SignatureJobs>[]) {}
+  private readonly threads: readonly JobThread<SignatureJobs>[];
 
-  /** @param threads The number of threads. A process that never calls `recover` can pass 0. */
-  static start(threads = availableParallelism()): SignatureWorkers {
+  /** @param threads The number of threads, each of which starts when it is first needed. */
+  constructor(threads: number) {
     if (!Number.isInteger(threads) || threads < 0) throw new RangeError(`${threads} threads`);
-    const started = Array.from(
+    this.threads = Array.from(
       { length: threads },
       () => new JobThread<SignatureJobs>(require.resolve("./signatureThread")),
     );
-    for (const thread of started) thread.start();
-    return new SignatureWorkers(started);
+  }
+
+  /**
+   * Starts the threads at once, so that the first signatures do not wait for them.
+   * @param threads The number of threads. A process that never calls `recover` can pass 0.
+   */
+  static start(threads = availableParallelism()): SignatureWorkers {
+    const workers = new SignatureWorkers(threads);
+    for (const thread of workers.threads) thread.start();
+    return workers;
   }
 
   /**

@@ -7,7 +7,6 @@ import { createLedgerCrypto } from "../signatures/ledgerCrypto";
 import { NodePeer } from "../peers/nodePeer";
 import { ReplicaFile } from "../replica/replicaFile";
 import { RollupRunner } from "../runFollower";
-import { RecoveryThread } from "../signatures/recoveryThread";
 import { sharedRecovery } from "../signatures/sharedRecovery";
 import { SignatureWorkers } from "../signatures/signatureWorkers";
 import { snapshotFilesOf } from "../follower/snapshots/snapshotFiles";
@@ -52,8 +51,9 @@ export async function openRoles(
   });
   const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
   const workers = SignatureWorkers.start(config.sequencer?.threads ?? 0);
-  const parallel = new RecoveryThread(crypto);
-  const { ofSequencer, ofFollower } = sharedRecovery(workers, parallel, new KnownSigners(crypto));
+  // The follower has its own thread, so that checking a batch never delays the transactions of players.
+  const followerWorkers = new SignatureWorkers(1);
+  const { ofSequencer, ofFollower } = sharedRecovery(workers, followerWorkers, new KnownSigners(crypto));
   const runner = new RollupRunner({
     ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto, directory },
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
@@ -84,7 +84,7 @@ export async function openRoles(
     close: async () => {
       closing.abort();
       await Promise.allSettled(parts);
-      await Promise.all([blobProver.close(), workers.close(), parallel.close()]);
+      await Promise.all([blobProver.close(), workers.close(), followerWorkers.close()]);
       await storage.close();
     },
   };

@@ -1,3 +1,4 @@
+import { EVM_MODULE } from "./evmModule";
 import { instantiate } from "./wasmEvm";
 
 /**
@@ -26,7 +27,7 @@ const DIGEST_BYTES = 32;
  * inputs of any length.
  */
 export async function createKeccak256(): Promise<(bytes: Uint8Array) => Uint8Array> {
-  const wasm = (await instantiate()) as Exports;
+  const wasm = (await instantiate(EVM_MODULE)) as Exports;
   const memory = new Uint8Array(wasm.memory.buffer);
   const input = wasm.DATA.value;
   return (bytes) => {

@@ -11,10 +11,10 @@ export interface CallResult {
  * An EVM that supports only the opcodes that `inspectCode` allows in game rules. Its results, output and gas usage are
  * identical to those on chain.
  */
-export interface RulesEvm {
+export interface RulesEvm<Code = Uint8Array> {
   /**
    * Executes bytecode with the given calldata and gas limit. Do not modify the `code` array afterwards, because its
    * analysis is cached by array identity. Throws if the code contains a forbidden opcode.
    */
-  run(code: Uint8Array, data: Uint8Array, gas: number): CallResult;
+  readonly run: (code: Code, data: Uint8Array, gas: number) => CallResult;
 }

@@ -72,7 +72,7 @@ describe("The gas that a game names for its calls", () => {
       const { rollup, prover } = layer2.fixture;
       const posted = await layer2.run([settling(1)], missing === 0 ? { callRules } : {});
       expect(posted.segments[0]?.results).to.deep.equal([missing === 0 ? RESULT.RulesRejected : RESULT.Applied]);
-      expect(posted.state.gas).to.equal(2 * (gas - missing));
+      expect(posted.state.work).to.equal(2 * (gas - missing));
       await commit(layer2.fixture, posted, 0);
       await expect(rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress())))
         .to.be.revertedWithCustomError(rollup, "BatchIsValid")

@@ -54,8 +54,8 @@ describe("Rollup", () => {
       .to.be.revertedWithCustomError(rollup, "BatchNotFinal")
       .withArgs(2, finalAt);
     await time.increaseTo(finalAt);
-    const { root, nextLeaf, queue, gas } = await rollup.finalState(posted.batch);
-    expect(stateHashOf({ root, nextLeaf: Number(nextLeaf), queue, gas })).to.equal(stateHashOf(posted.batch.state));
+    const { root, nextLeaf, queue, work } = await rollup.finalState(posted.batch);
+    expect(stateHashOf({ root, nextLeaf: Number(nextLeaf), queue, work })).to.equal(stateHashOf(posted.batch.state));
     await expect(rollup.proveFraud(proof)).to.be.revertedWithCustomError(rollup, "BatchIsFinal").withArgs(2);
   });
 });

@@ -72,8 +72,8 @@ function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array
   if (step.done !== true) throw new Error("no rules are called");
   const { indices, leaves, siblings, before, after } = tree.proof();
   return {
-    before: { root: before, nextLeaf: TREE_CAPACITY, queue: QUEUE, gas: 0n },
-    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, gas: tree.gas },
+    before: { root: before, nextLeaf: TREE_CAPACITY, queue: QUEUE, work: 0n },
+    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, work: tree.work },
     context,
     body,
     witness: { indices, leaves, siblings, entries },

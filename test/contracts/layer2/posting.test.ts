@@ -283,6 +283,6 @@ describe("posting", () => {
 });
 
 async function stateHash({ layer2 }: Played): Promise<string> {
-  const { root, nextLeaf, queue, gas } = layer2.latest.batch.state;
-  return ethers.solidityPackedKeccak256(["bytes32", "uint32", "uint64", "uint64"], [root, nextLeaf, queue, gas]);
+  const { root, nextLeaf, queue, work } = layer2.latest.batch.state;
+  return ethers.solidityPackedKeccak256(["bytes32", "uint32", "uint64", "uint64"], [root, nextLeaf, queue, work]);
 }

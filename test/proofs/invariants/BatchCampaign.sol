@@ -108,8 +108,8 @@ abstract contract BatchCampaign is LedgerCampaign {
         else if (part == 3 && proof.witness.entries.length != 0) {
             proof.witness.entries[0] = abi.encodePacked(uint64(0), uint8(LedgerQueue.FORCED), address(0));
         } else {
-            ++proof.before.gas;
-            if (part == 4) ++proof.parent.state.gas;
+            ++proof.before.work;
+            if (part == 4) ++proof.parent.state.work;
         }
         proof.opening = abi.encode(opening);
     }
@@ -181,7 +181,7 @@ abstract contract BatchCampaign is LedgerCampaign {
         (state, next) = _run(record, claim);
         bytes32 trueHash = state.stateHash();
         state.queue = uint64(claim.before.queue + entries);
-        if (forgery == Forgery.Gas) ++state.gas;
+        if (forgery == Forgery.Gas) ++state.work;
         if (forgery == Forgery.NextLeaf) {
             ++state.nextLeaf;
             next = _resized(next, next.length + 1);
@@ -230,14 +230,14 @@ abstract contract BatchCampaign is LedgerCampaign {
         state.root = StateTree.rootOf(leaves);
         state.nextLeaf = uint32(result.next);
         state.queue = uint64(claim.before.queue + entries.length);
-        state.gas = uint64(result.gas);
+        state.work = uint64(result.work);
     }
 
     /// @dev Returns every leaf that a segment can read or append.
     function _leavesBefore(Claim storage claim) private view returns (Leaves memory leaves) {
         leaves = _witness(_resized(abi.decode(claim.leaves, (bytes[])), _maxLeaves + 2 * MAX_SEGMENT_ENTRIES));
         leaves.next = claim.before.nextLeaf;
-        leaves.gas = claim.before.gas;
+        leaves.work = claim.before.work;
     }
 
     function _entriesOf(Claim storage claim) private view returns (bytes[] memory entries) {

@@ -291,7 +291,7 @@ contract RollupCampaign is BatchCampaign {
         if (claim.forgery == Forgery.None) {
             _check(!ok, "ROLLUP-3: A valid segment is never proven invalid");
             _reach(isOpen && isForged, "a valid segment is challenged with a forged proof");
-            _reach(isOpen && !isForged && claim.claimed.gas > claim.before.gas, "a valid call to a game is challenged");
+            _reach(isOpen && !isForged && claim.claimed.work > claim.before.work, "a valid call to a game is challenged");
             return;
         }
         _check(ok || isForged || !isOpen, "ROLLUP-3: An invalid batch can be proven throughout its challenge window");

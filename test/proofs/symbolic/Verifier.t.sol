@@ -81,7 +81,7 @@ contract VerifierProofs is Proof {
     }
 
     function decode(bytes memory body) external pure returns (bool ok, uint256 end) {
-        (ok, , end) = LedgerTransaction.readSigned(body, 1);
+        (ok, , end) = LedgerTransaction.readPosted(body, 1);
     }
 
     function _deploy() internal override {

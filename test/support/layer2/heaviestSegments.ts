@@ -33,13 +33,13 @@ export interface HeavySegment {
     readonly root: Uint8Array;
     readonly nextLeaf: number;
     readonly queue: bigint;
-    readonly gas: bigint;
+    readonly work: bigint;
   };
   readonly after: {
     readonly root: Uint8Array;
     readonly nextLeaf: number;
     readonly queue: bigint;
-    readonly gas: bigint;
+    readonly work: bigint;
   };
   readonly context: BatchContext;
   readonly body: Uint8Array;
@@ -375,7 +375,7 @@ export function heavySegment(
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });
-  const { nextLeaf, gas } = tree;
+  const { nextLeaf, work } = tree;
   const entryAt = (number: bigint): L1QueueEntry =>
     decodeL1QueueEntry(entries[Number(number - queue)] as Uint8Array) as L1QueueEntry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
@@ -383,8 +383,8 @@ export function heavySegment(
   while (step.done !== true) step = steps.next(resultOf(step.value));
   const { indices, leaves, siblings, before, after } = tree.proof();
   return {
-    before: { root: before, nextLeaf, queue, gas },
-    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, gas: tree.gas },
+    before: { root: before, nextLeaf, queue, work },
+    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, work: tree.work },
     context,
     body,
     witness: { indices, leaves, siblings, entries },

@@ -75,24 +75,31 @@ export interface StateStruct {
   readonly root: string;
   readonly nextLeaf: number;
   readonly queue: bigint;
-  readonly gas: bigint;
+  readonly work: bigint;
 }
 
 const BATCH_TYPE =
   "tuple(uint64,bytes32,tuple(bytes32,uint32,uint64,uint64),uint64,uint64,uint64,uint64,address,uint8,uint32,bytes32)";
 
 export function hashOf(batch: BatchStruct): string {
-  const { root, nextLeaf, queue, gas } = batch.state;
-  const words = [batch.number, batch.parent, [root, nextLeaf, queue, gas], batch.time, batch.queueTime, batch.postedAt];
+  const { root, nextLeaf, queue, work } = batch.state;
+  const words = [
+    batch.number,
+    batch.parent,
+    [root, nextLeaf, queue, work],
+    batch.time,
+    batch.queueTime,
+    batch.postedAt,
+  ];
   const rest = [batch.blockNumber, batch.poster, batch.mode, batch.segments, batch.data];
   return ethers.keccak256(AbiCoder.defaultAbiCoder().encode([BATCH_TYPE], [[...words, ...rest]]));
 }
 
-export const structOf = ({ root, nextLeaf, queue, gas }: StateHeader): StateStruct => ({
+export const structOf = ({ root, nextLeaf, queue, work }: StateHeader): StateStruct => ({
   root: hexlify(root),
   nextLeaf,
   queue,
-  gas,
+  work,
 });
 
 export function stateHashOf(state: StateStruct): string {
@@ -128,7 +135,7 @@ export interface RollupFixture {
 
 const DOMAIN = { name: "COS GameNet", version: "1" } as const;
 const ZERO = ethers.ZeroHash;
-const EMPTY_STATE = { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n };
+const EMPTY_STATE = { root: ZERO, nextLeaf: 1, queue: 0n, work: 0n };
 
 export async function deployRollup(): Promise<RollupFixture> {
   return deployRollupFrom(await ethers.getSigners());

@@ -13,7 +13,7 @@ import type { KnownBatch } from "../../../relayer/layer2/replica/knownBatch";
 import { Replica, type BatchInputs, type PostedBatch } from "../../../relayer/layer2/replica/replica";
 import type { Ledgers } from "../../../relayer/layer2/replica/replicaStorage";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
-import type { ParallelRecovery } from "../../../relayer/layer2/signatures/recoveryThread";
+import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
 import { TIME, digests, player, run, segmentOf, sign } from "./ledger";
 import { Random } from "../random";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
@@ -62,7 +62,7 @@ export class ScriptedBatches {
   }
 
   /** A replica that executes these batches. */
-  replica(ledgers: Ledgers, journal: Journal, recovery?: ParallelRecovery): Replica {
+  replica(ledgers: Ledgers, journal: Journal, recovery?: SignatureRecovery): Replica {
     const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
     return new Replica({ ...ledgers, crypto: this.crypto, digests, rules, recovery }, journal);
   }
@@ -92,11 +92,11 @@ export class ScriptedBatches {
       entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry),
     );
     for (let i = 0; i < SEGMENTS; i++) add(segmentOf(0, ...this.transfers()), []);
-    const { root, nextLeaf, queue, gas } = ledger.state();
+    const { root, nextLeaf, queue, work } = ledger.state();
     const batch = {
       ...parent.batch,
       ...{ number, time, queueTime: time, postedAt: time, blockNumber: number + 1n, segments: segments.length },
-      ...{ parent: Buffer.from(parent.hash.slice(2), "hex"), state: { root, nextLeaf, queue, gas } },
+      ...{ parent: Buffer.from(parent.hash.slice(2), "hex"), state: { root, nextLeaf, queue, work } },
     };
     const inputs = { entries, movesHalt: NO_HALT };
     this.made.push({ batch, hash: hexlify(batchHash(crypto, batch)), segments, inputs });

@@ -71,7 +71,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   ahead = 0n;
   block = 1n;
   /** Its clocks after the latest batch. */
-  clocks: RateLimitState = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
+  clocks: RateLimitState = { work: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
   terms = WORK;
   /** Gas of each posted batch. */
   gasUsed = 0n;
@@ -80,7 +80,7 @@ export class MemoryChain implements PostingChain, QueueSource {
     const batch: Batch = {
       ...FIRST,
       parent: new Uint8Array(32),
-      state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
+      state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, work: 0n },
       time: now() - 1_000n,
       queueTime: now() - 1_000n,
       postedAt: now() - 1_000n,
@@ -168,13 +168,13 @@ export class MemoryChain implements PostingChain, QueueSource {
 
   take(sealed: SealedBatch, poster: Uint8Array): void {
     const { header, state, segments } = sealed;
-    const { root, nextLeaf, queue, gas } = state;
+    const { root, nextLeaf, queue, work } = state;
     this.block += 1n;
     this.clocks = this.clocksAfter(sealed);
     const batch: Batch = {
       number: header.number,
       parent: this.latest.hash,
-      state: { root, nextLeaf, queue, gas },
+      state: { root, nextLeaf, queue, work },
       time: header.time,
       queueTime: header.queueTime,
       postedAt: this.time,
@@ -206,6 +206,7 @@ export const statesOf = (chain: MemoryChain): StateSource => ({
 export const OPTIONS: SequencerOptions = {
   work: WORK,
   limits: {
+    gasMargin: 50,
     transactions: 1_000,
     ...hardLimits("calldata", 0),
     ...workLimits(WORK),

@@ -92,7 +92,7 @@ export class Twins {
       siblings,
       entries: run.read,
     });
-    const expected = describe(hexlify(after.root), after.nextLeaf, after.queue, after.gas, results);
+    const expected = describe(hexlify(after.root), after.nextLeaf, after.queue, after.work, results);
     const found = await this.verify(call);
     return {
       results,
@@ -120,13 +120,13 @@ export class Twins {
     try {
       const response = (await network.provider.send("eth_call", [{ to: this.address, data }, "latest"])) as string;
       const [state, results] = abi.decodeFunctionResult("execute", response);
-      return describe(state.root, Number(state.nextLeaf), state.queue, state.gas, (results as bigint[]).map(Number));
+      return describe(state.root, Number(state.nextLeaf), state.queue, state.work, (results as bigint[]).map(Number));
     } catch (error) {
       return `failed: ${error instanceof Error ? error.message : String(error)}`;
     }
   }
 }
 
-function describe(root: string, nextLeaf: number, queue: bigint, gas: bigint, results: readonly number[]): string {
-  return `root ${root}, next leaf ${nextLeaf}, queue ${queue}, gas ${gas}, results [${results.join()}]`;
+function describe(root: string, nextLeaf: number, queue: bigint, work: bigint, results: readonly number[]): string {
+  return `root ${root}, next leaf ${nextLeaf}, queue ${queue}, work ${work}, results [${results.join()}]`;
 }

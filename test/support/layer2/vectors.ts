@@ -52,7 +52,7 @@ interface StateVector {
   readonly root: string;
   readonly nextLeaf: number;
   readonly queue: string;
-  readonly gas: string;
+  readonly work: string;
 }
 
 export interface SegmentVector {

@@ -16,7 +16,7 @@ interface State {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
-  readonly gas: bigint;
+  readonly work: bigint;
 }
 
 export interface VerifierWitness {
@@ -33,13 +33,13 @@ export async function deployVerifier(): Promise<RollupVerifier> {
 
 /** Returns the arguments of `RollupVerifier.execute`. The witness is copied as bytes, because ethers parses hex slowly. */
 export function verifierCall(
-  { root, nextLeaf, queue, gas }: State,
+  { root, nextLeaf, queue, work }: State,
   { time, queueTime, queueTo, movesHalt }: BatchContext,
   body: Uint8Array,
   { indices, leaves, siblings, entries }: VerifierWitness,
 ): [LedgerStateStruct, BatchContextStruct, string, WitnessStruct] {
   return [
-    { root: hexlify(root), nextLeaf, queue, gas },
+    { root: hexlify(root), nextLeaf, queue, work },
     { time, queueTime, queueTo, movesHalt, separator: SEPARATOR },
     hexlify(body),
     {

@@ -138,6 +138,7 @@ const configOf = (directory: string) =>
     fastStakes: new Map([[0, 10n ** 16n]]),
     perClient: 10_000,
     threads: 1,
+    gasMarginPercent: 50,
     kzgThreads: 1,
     receipts: 1_000,
     maxUnposted: 100,

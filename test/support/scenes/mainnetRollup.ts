@@ -27,7 +27,7 @@ export async function deployMainnetRollup(): Promise<MainnetRollup> {
   const verifyingContract = await rollup.getAddress();
   const domain = { name: "COS GameNet", version: "1", chainId: 31_337n, verifyingContract } as const;
   const { time, blockNumber } = await rollup.head();
-  const state = { root: ZeroHash, nextLeaf: 1, queue: 0n, gas: 0n };
+  const state = { root: ZeroHash, nextLeaf: 1, queue: 0n, work: 0n };
   const header = { number: 0n, parent: ZeroHash, poster: ZeroAddress, mode: 0, segments: 0, data: ZeroHash };
   return launched<MainnetRollup>({
     ...mainnet,

@@ -25,7 +25,7 @@ export async function bondedLayer2({ deployment }: TasksFixture, sequencer: Sign
   const beginning: BatchStruct = {
     number: 0n,
     parent: ZERO,
-    state: { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n },
+    state: { root: ZERO, nextLeaf: 1, queue: 0n, work: 0n },
     ...{ time: seconds, queueTime: seconds, postedAt: seconds, blockNumber: BigInt(block.number) },
     ...{ poster: ethers.ZeroAddress, mode: 0, segments: 0, data: ZERO },
   };

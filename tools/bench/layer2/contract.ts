@@ -1,7 +1,7 @@
 import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { AbiCoder, ZeroAddress, formatEther, hexlify, randomBytes } from "ethers";
 import { ethers } from "hardhat";
-import { LIVE_RATES, localRollup } from "../../../deploy/parameters/layer2";
+import { localRollup } from "../../../deploy/parameters/layer2";
 import { stateHash, encodeSegments, type PostedSegment } from "../../../protocol/layer2/batch";
 import { BLOB_OPENING_TYPE, encodeBlobs, openBlobSegment } from "../../../protocol/layer2/batches/blobs";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
@@ -60,7 +60,7 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
  * that adds backlog most cheaply.
  */
 async function queuePrices(): Promise<Curve> {
-  const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners(), { ...PARAMS, rates: LIVE_RATES }));
+  const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners()));
   const { rollup, stranger } = layer2.fixture;
   const [floor, peak] = [localRollup(ZeroAddress, undefined).l1QueueGasPrice, await rollup.PEAK_L1_QUEUE_GAS_PRICE()];
   await rollup.setL1QueueGasPrice(floor);
@@ -117,7 +117,7 @@ const claimedState = ({ latest }: Layer2) => ({
   ...latest.batch.state,
   root: hexlify(randomBytes(32)),
   nextLeaf: LEAVES + 1,
-  gas: 0xff_ff_ff_ffn,
+  work: 0xff_ff_ff_ffn,
 });
 
 interface World {

@@ -74,7 +74,7 @@ export class HostilePoster {
   /** Writes the leaves that the bodies refer to into a ledger, and returns batch 0 with the resulting state. */
   begin(ledger: Ledger): KnownBatch {
     const leaves = new Map([...this.planted].map(([index, leaf]) => [index, encodeLeaf(leaf)]));
-    ledger.revert({ leaves, nextLeaf: ledger.nextLeaf, queue: 0n, gas: 0n });
+    ledger.revert({ leaves, nextLeaf: ledger.nextLeaf, queue: 0n, work: 0n });
     const { time } = contextOf(this.signers, this.accounts.digests);
     return this.withState(firstBatch({ number: 1n, timestamp: time }), ledger);
   }

@@ -156,7 +156,7 @@ export class Forger {
       root: crypto.keccak256(before.root),
       nextLeaf: before.nextLeaf + Number((now * MILLIS - grownUntil) / rates.leafMillis),
       queue: before.queue,
-      gas: before.gas + micros * rates.gasPerMicro,
+      work: before.work + micros * rates.gasPerMicro,
     };
     const claim = { parent, parentBlock: head.blockNumber, state, time, queueTime };
     return { claim, segments: this.segmentsAfter(before), seconds: Number(micros / MICROS) };
@@ -170,7 +170,7 @@ export class Forger {
     const settle = [{ kind: "SessionSettle", session: this.session }] as const;
     const body = segmentOf(0, ...Array<typeof settle>(CALLS).fill(settle));
     const claimed = (count: number): Uint8Array =>
-      stateHash(crypto, { ...before, gas: before.gas + BigInt(count * CALLS * MAX_CALL_GAS) });
+      stateHash(crypto, { ...before, work: before.work + BigInt(count * CALLS * MAX_CALL_GAS) });
     return encodeSegments(Array.from({ length: SEGMENTS }, (_, i) => ({ body, claimed: claimed(i + 1) })));
   }
 

@@ -3,7 +3,7 @@ import { decodeLeaf, encodeLeaf, type Leaf } from "../../../protocol/layer2/ledg
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { MIN_MOVE_SECONDS } from "../../../protocol/layer2/transition/seats";
-import { TransactionDigests, readSigned, AT_BYTES } from "../../../protocol/layer2/transactions/transactions";
+import { TransactionDigests, readPosted, withoutPrefixes } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { MemoryJournal } from "../../../relayer/layer2/replica/journal";
@@ -161,9 +161,9 @@ export function hashesOf(body: Uint8Array) {
   const hashes: { readonly hash: string; readonly isUnsigned: boolean }[] = [];
   for (;;) {
     const from = body.length - reader.left;
-    const signed = readSigned(reader);
+    const signed = readPosted(reader);
     if (signed === undefined) return hashes;
-    const bytes = body.subarray(signed.at === undefined ? from : from + AT_BYTES, reader.offset);
+    const bytes = withoutPrefixes(signed, body.subarray(from, reader.offset));
     hashes.push({ hash: keccak256(bytes), isUnsigned: signed.signature === undefined });
   }
 }

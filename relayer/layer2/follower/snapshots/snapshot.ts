@@ -258,12 +258,12 @@ async function readHeader(input: Pieces): Promise<SnapshotHeader> {
 }
 
 async function readLeaves(input: Pieces, header: SnapshotHeader, ledgers: readonly Ledger[]): Promise<void> {
-  const { root, nextLeaf, queue, gas } = header.batch.state;
+  const { root, nextLeaf, queue, work } = header.batch.state;
   let last = 0;
   let leaves = new Map<number, Uint8Array>();
   const put = (): void => {
     for (const ledger of ledgers) {
-      ledger.revert({ leaves, nextLeaf, queue, gas });
+      ledger.revert({ leaves, nextLeaf, queue, work });
       // Compute the root now to bound memory, because the tree tracks every change until then.
       ledger.state();
     }

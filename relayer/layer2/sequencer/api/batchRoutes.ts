@@ -58,13 +58,13 @@ export function batchRoutes(
     const unknown = notFound("UNKNOWN_BATCH", `batch ${number} is not known here`);
     if (sealed === undefined && found === undefined) throw unknown;
     const { time, queueTime } = sealed?.header ?? found?.batch ?? reject(unknown);
-    const { root, nextLeaf, queue, gas } = sealed?.state ?? found?.batch.state ?? reject(unknown);
+    const { root, nextLeaf, queue, work } = sealed?.state ?? found?.batch.state ?? reject(unknown);
     return jsonOf({
       number,
       status: progress.statusOf(number),
       time,
       queueTime,
-      state: { root, nextLeaf, queue, gas },
+      state: { root, nextLeaf, queue, work },
       segments: sealed?.segments.length ?? found?.batch.segments,
       ...(sealed !== undefined && { transactions: sealed.transactions }),
       ...(found !== undefined && { hash: found.hash, batch: found.batch }),

@@ -1,14 +1,14 @@
-import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
+import { LIMIT_BYTES, type PostedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/engine";
 import type { LogRecord } from "../storage/logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
 
 /**
- * A signed transaction with its encoding in a segment and its hash. The hash excludes the optional `at` prefix, which
- * selects the leaf for a `SessionOpen`.
+ * A signed transaction with its encoding in a segment and its hash. The hash excludes the prefixes that the sequencer
+ * adds, so it is the hash of what the user submitted.
  */
 export interface Prepared {
-  readonly signed: SignedTransaction;
+  readonly signed: PostedTransaction;
   readonly bytes: Uint8Array;
   readonly hash: Uint8Array;
 }
@@ -47,14 +47,15 @@ export class Assembler {
   /** Executes a transaction in the open batch; undefined if the batch must be sealed first. */
   async add({ signed, bytes }: Prepared, maxLeaves?: number): Promise<Execution | undefined> {
     const { engine, limits } = this;
-    const fit = fitOf(engine, signed, bytes.length, limits);
+    // Whether the transaction gets a gas limit is known only after its execution.
+    const fit = fitOf(engine, signed, LIMIT_BYTES + bytes.length, limits);
     if (fit === "seal") return undefined;
     if (fit === "cut") {
       engine.cut();
       this.record({ kind: "cut" });
     }
-    const execution = await engine.execute(signed, maxLeaves);
-    if (execution.result === 0) this.record({ kind: "transaction", bytes });
+    const execution = await engine.execute(signed, { maxLeaves, gasMargin: limits.gasMargin });
+    if (execution.result === 0) this.record({ kind: "transaction", bytes: execution.bytes });
     return execution;
   }
 

@@ -1,9 +1,11 @@
 import { MAX_SEGMENT_BODY, type PostedSegment } from "../../../../protocol/layer2/batch";
 import { MAX_BLOB_BODY, SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
+import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { DataRoute } from "../../../config/config";
 import type { Engine } from "../execution/engine";
+import type { GasMargin } from "../execution/gasLimit";
 import { MICROS, savedMicros, type RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { MAX_CALL_GAS } from "../../../../protocol/game/gameCall";
 
@@ -16,11 +18,9 @@ export interface BatchLimits {
   readonly segmentBytes: number;
   /** The maximum number of L1 queue entries per batch. */
   readonly entries: number;
-  /**
-   * The limit on gas granted to calls to rules contracts. Once a batch exceeds it, the batch accepts no more
-   * transactions.
-   */
-  readonly gas: bigint;
+  /** The limit on the work that a batch adds to the state's counter. Above it, the batch takes no more transactions. */
+  readonly work: bigint;
+  readonly gasMargin: GasMargin;
   /** The age at which a non-empty batch is sealed. */
   readonly ageMs: number;
   /**
@@ -44,12 +44,9 @@ const CALLDATA_SEGMENTS = 256;
 const MAX_BLOBS = 6;
 /** The number of L1 queue entries that fit in a segment if all are forced transactions of the most expensive kind. */
 const HEAVIEST_ENTRIES = Math.floor(SEGMENT_METER / Math.max(...Object.values(METER)));
-/**
- * The maximum gas that one L1 queue entry can grant to rules contracts. The worst case is a forced timeout, which makes
- * two calls.
- */
-const HEAVIEST_ENTRY_GAS = BigInt(2 * MAX_CALL_GAS);
-const MAX_RULES_MICROS = 60n * MICROS;
+/** The maximum work of one L1 queue entry. The worst case is a forced timeout, which makes two calls to rules. */
+const MAX_ENTRY_WORK = BigInt(HEAVIEST_ENTRY_WORK + 2 * MAX_CALL_GAS);
+const MAX_WORK_MICROS = 60n * MICROS;
 /**
  * The maximum number of overdue L1 queue entries that layer 1 requires a batch to consume. Equal to
  * `Rollup.MAX_FORCED`.
@@ -79,21 +76,21 @@ function within(bytes: number, segments: number, segmentBytes: number): HardLimi
 
 /**
  * Returns the limits that keep a batch within the burst capacity of layer 1's batch rate limit. A batch that exceeded
- * that capacity could never be posted. Calls to rules contracts may use half of the capacity, and at most one minute of
+ * that capacity could never be posted. The work counter may use half of the capacity, and at most one minute of
  * it.
  */
-export function workLimits({ rates, challengeSeconds }: RateLimitParams): Pick<BatchLimits, "gas" | "entries"> {
+export function workLimits({ rates, challengeSeconds }: RateLimitParams): Pick<BatchLimits, "work" | "entries"> {
   const half = savedMicros(challengeSeconds) / 2n;
-  const gas = (half < MAX_RULES_MICROS ? half : MAX_RULES_MICROS) * rates.gasPerMicro;
-  return { gas, entries: entriesFor(gas) };
+  const work = (half < MAX_WORK_MICROS ? half : MAX_WORK_MICROS) * rates.gasPerMicro;
+  return { work, entries: entriesFor(work) };
 }
 
 /**
- * Returns how many L1 queue entries a batch can consume without granting more than `gas` to rules contracts, even in
+ * Returns how many L1 queue entries a batch can consume without adding more than `work` to the counter, even in
  * the worst case. The result is at least `MAX_FORCED`, because layer 1 may require that many.
  */
-export function entriesFor(gas: bigint): number {
-  return Math.max(MAX_FORCED, Number(gas / HEAVIEST_ENTRY_GAS));
+export function entriesFor(work: bigint): number {
+  return Math.max(MAX_FORCED, Number(work / MAX_ENTRY_WORK));
 }
 
 /**
@@ -117,7 +114,7 @@ export function fitOf(engine: Engine, signed: SignedTransaction, bytes: number, 
   const batch = engine.open;
   if (batch === undefined) return "seal";
   const { segment } = batch;
-  if (batch.transactions >= limits.transactions || batch.gas > limits.gas) return "seal";
+  if (batch.transactions >= limits.transactions || batch.work > limits.work) return "seal";
   if (batch.bytes + SEGMENT_OVERHEAD * (batch.segments + 2) + bytes + 1 > limits.bytes) return "seal";
   const fits =
     segment.count < MAX_IN_SEGMENT &&

@@ -1,5 +1,5 @@
 import { isFree } from "../../../../protocol/layer2/transition/seats";
-import { AT_BYTES, placedAt } from "../../../../protocol/layer2/transactions/transactions";
+import { placedAt, withoutPrefixes } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
 import type { Prepared } from "./assembler";
 import type { Change } from "../execution/draft";
@@ -51,7 +51,8 @@ export class FreeLeaves {
  * session gets a new leaf.
  */
 export function placeAgain(engine: Engine, prepared: Prepared): Prepared {
-  const { at, ...signed } = prepared.signed;
+  const { transaction, signature, at } = prepared.signed;
   if (at === undefined || (at < engine.ledger.nextLeaf && isFree(leafOf(engine, at)))) return prepared;
-  return { signed, bytes: prepared.bytes.subarray(AT_BYTES), hash: prepared.hash };
+  const bytes = withoutPrefixes(prepared.signed, prepared.bytes);
+  return { signed: { transaction, signature }, bytes, hash: prepared.hash };
 }

@@ -1,7 +1,7 @@
 import { same } from "../../../../protocol/layer2/transition/authority";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
-import { readSigned, AT_BYTES } from "../../../../protocol/layer2/transactions/transactions";
+import { readPosted, withoutPrefixes } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { hexlify } from "ethers";
 import type { Undo } from "../../../../protocol/layer2/ledger/ledger";
@@ -163,7 +163,7 @@ export class Replay {
   private async execute(prepared: Prepared): Promise<void> {
     const { engine, deps } = this;
     const nonce = nonceOf(engine, prepared);
-    const execution = await deps.insist(() => engine.execute(prepared.signed));
+    const execution = await deps.insist(() => engine.replay(prepared.signed));
     if (execution.result === RESULT.Applied) return deps.executed(prepared, execution, nonce);
     engine.abandon();
     this.diverge();
@@ -219,7 +219,7 @@ export async function transactionsBehind(
 /** Decodes a logged transaction and computes its hash. */
 export function prepare(bytes: Uint8Array, { crypto }: { readonly crypto: LedgerCrypto }): Prepared {
   const reader = new WireReader(bytes);
-  const signed = readSigned(reader);
+  const signed = readPosted(reader);
   if (signed === undefined || reader.left !== 0) throw new RangeError("The data is not a valid signed transaction.");
-  return { signed, bytes, hash: crypto.keccak256(signed.at === undefined ? bytes : bytes.subarray(AT_BYTES)) };
+  return { signed, bytes, hash: crypto.keccak256(withoutPrefixes(signed, bytes)) };
 }

@@ -8,6 +8,7 @@ import {
   type RateLimitState,
   type RateLimitParams,
 } from "../../../../protocol/layer2/batches/batchRateLimiter";
+import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
 import type { Engine, SealedBatch } from "../execution/engine";
 import type { SettledWork } from "../sequencerPorts";
 import { entriesFor } from "./batchLimits";
@@ -62,8 +63,10 @@ export class WorkBudget {
    * capacity for a transaction of this priority. The limits ensure that neither free transactions nor new leaves ever
    * make a batch wait to be posted.
    */
-  allowance({ ledger, open }: Engine, priority: Priority): number | undefined {
-    const load = loadOf(ledger, open?.header.entries.length ?? 0, (open?.segments ?? 0) + 1);
+  allowance({ ledger, open, work }: Engine, priority: Priority): number | undefined {
+    // No transaction causes more work than the heaviest entry, apart from its calls to rules.
+    const counters = { work: work + BigInt(HEAVIEST_ENTRY_WORK), nextLeaf: ledger.nextLeaf };
+    const load = loadOf(counters, open?.header.entries.length ?? 0, (open?.segments ?? 0) + 1);
     const { busyUntil, grownUntil } = this.after(load);
     const { now } = this.settled;
     if (busyUntil > (now + AHEAD_SECONDS[priority]) * MICROS) return undefined;
@@ -79,8 +82,8 @@ export class WorkBudget {
   holdMs(engine: Engine): number {
     if (engine.open === undefined || this.allowance(engine, "free") !== undefined) return 0;
     const { batchMicros, segmentMicros, gasPerMicro } = this.terms.rates;
-    const { segments, gas } = engine.open;
-    return Number((2n * (batchMicros + BigInt(segments + 1) * segmentMicros + gas / gasPerMicro)) / MILLIS);
+    const { segments, work } = engine.open;
+    return Number((2n * (batchMicros + BigInt(segments + 1) * segmentMicros + work / gasPerMicro)) / MILLIS);
   }
 
   /**
@@ -102,6 +105,10 @@ export class WorkBudget {
   }
 }
 
-function loadOf({ gas, nextLeaf }: Pick<BatchLoad, "gas" | "nextLeaf">, entries: number, segments: number): BatchLoad {
-  return { gas, nextLeaf, entries, segments, blobs: Math.ceil(segments / SLOTS_PER_BLOB) };
+function loadOf(
+  { work, nextLeaf }: Pick<BatchLoad, "work" | "nextLeaf">,
+  entries: number,
+  segments: number,
+): BatchLoad {
+  return { work, nextLeaf, entries, segments, blobs: Math.ceil(segments / SLOTS_PER_BLOB) };
 }

@@ -122,7 +122,7 @@ export class Quotas {
   /**
    * Charges the quotas for an executed transaction. Quotas may become negative.
    * @param taken The cost that was passed to `take`.
-   * @param more The additional cost of the transaction's calls to game rules.
+   * @param more The additional cost of the transaction's changed leaves and its calls to game rules.
    */
   settle({ by, personal, shared }: Payment, taken: number, more: number, isApplied: boolean): void {
     const isTaken = by === "game" || by === "free";

@@ -1,8 +1,9 @@
 import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
+import { HEAVIEST_MOVE_WORK } from "../../../../protocol/layer2/batches/work";
 import { RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { subscriberOf } from "../../../../runtime/http/clientIp";
 import type { Change } from "../execution/draft";
-import { WHOLE_CLOCK, gasMicros, segmentMicros } from "./costs";
+import { WHOLE_CLOCK, chargeOf } from "./costs";
 import { bucketsOf, type Quota } from "./quotas";
 
 /** The share of the L1 batch rate limit that all tables together may reserve. */
@@ -138,7 +139,8 @@ export class Reservations {
    */
   private loadOf(settings: TableSettings): number {
     const { callGas } = this.leaf(settings.game) as LeafOf<"Game">;
-    const move = segmentMicros(this.rates, "SessionMove") + gasMicros(this.rates, callGas);
+    // Any move may use all of its gas, so a reservation cannot count on a lower limit.
+    const move = chargeOf(this.rates, "SessionMove", HEAVIEST_MOVE_WORK + callGas);
     return Math.ceil((settings.players * move * 1_000) / Math.min(reservedEveryMs(settings), SLOWEST_MS));
   }
 

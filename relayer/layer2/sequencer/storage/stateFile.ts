@@ -42,7 +42,7 @@ export function writeChunks(fs: FileSystem, path: string, chunks: Iterable<Uint8
 
 /** Encodes a committed state in chunks of at most 1 MB. The state must not change until the last one has been read. */
 export function* encodeState({ ledger, number, time }: StoredState): Generator<Uint8Array> {
-  const { root, nextLeaf, queue, gas } = ledger.state();
+  const { root, nextLeaf, queue, work } = ledger.state();
   const head = new Uint8Array(HEAD_BYTES);
   const view = new DataView(head.buffer);
   view.setUint32(0, MAGIC);
@@ -51,7 +51,7 @@ export function* encodeState({ ledger, number, time }: StoredState): Generator<U
   view.setBigUint64(16, number);
   view.setBigUint64(24, time);
   head.set(root, 32);
-  view.setBigUint64(64, gas);
+  view.setBigUint64(64, work);
   yield head;
   let sum = crc32(head);
   let chunk = Buffer.alloc(CHUNK_BYTES);
@@ -140,7 +140,7 @@ export async function decodeState(name: string, bytes: Buffer, crypto: LedgerCry
     await slices.next();
   }
   ledger.commit(queue);
-  ledger.revert({ leaves: new Map(), nextLeaf, queue, gas: bytes.readBigUInt64BE(64) });
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, work: bytes.readBigUInt64BE(64) });
   if (!root.equals(ledger.state().root)) throw corrupt();
   return { ledger, number: bytes.readBigUInt64BE(16), time: bytes.readBigUInt64BE(24) };
 }

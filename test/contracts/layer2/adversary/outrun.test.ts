@@ -44,7 +44,7 @@ async function post(layer2: Layer2, now: bigint, calls: number, isInvalid = fals
 async function expectProven(layer2: Layer2, rig: ChallengerRig): Promise<void> {
   const { number, state } = rig.node.replica.at.batch;
   const { batch, hash } = layer2.latest;
-  let seconds = Number(batch.state.gas - state.gas) / SLOWEST.gasPerSecond;
+  let seconds = Number(batch.state.work - state.work) / SLOWEST.gasPerSecond;
   for (const { segments } of layer2.batches.slice(Number(number))) {
     seconds += SLOWEST.batchSeconds + segments.length * SLOWEST.segmentSeconds;
   }

@@ -9,10 +9,10 @@ const { Applied, WrongLeaf, Malformed } = RESULT;
 
 /** Calls the verifier with this body over a scene's state, and a witness of empty leaves. */
 async function verify(scene: Scene, body: Uint8Array, indices: readonly number[] = []) {
-  const { root, nextLeaf, queue, gas } = scene.ledger.state();
+  const { root, nextLeaf, queue, work } = scene.ledger.state();
   const witness = { indices, leaves: indices.map(() => new Uint8Array()), siblings: [], entries: [] };
   const verifier = await deployVerifier();
-  const call = verifierCall({ root, nextLeaf, queue, gas }, contextOf({ queueTo: queue + 1n }), body, witness);
+  const call = verifierCall({ root, nextLeaf, queue, work }, contextOf({ queueTo: queue + 1n }), body, witness);
   return { verifier, execute: () => verifier.execute(...call) };
 }
 

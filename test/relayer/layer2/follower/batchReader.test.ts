@@ -53,7 +53,7 @@ class Chain implements Reader {
   private post(number: bigint, blockNumber: bigint, blobHashes?: readonly string[]): void {
     const { hash: parent, blockNumber: parentBlock } = this.latest;
     const timestamp = 1_000n + blockNumber;
-    const state = { root: ZeroHash, nextLeaf: 1, queue: 0n, gas: 0n };
+    const state = { root: ZeroHash, nextLeaf: 1, queue: 0n, work: 0n };
     // Each batch has its own clock, or two in one block would be the same.
     const claim = { parent, parentBlock, state, time: 1_000n + number, queueTime: 1_000n };
     const input = blobHashes

@@ -42,8 +42,12 @@ function sample(): { readonly ledger: Ledger; readonly batch: Batch; readonly en
   });
   ledger.put(17, undefined);
   ledger.commit(3n);
-  const { root, nextLeaf, queue, gas } = ledger.state();
-  const batch = { ...firstBatch({ number: 4n, timestamp: 1_000n }), number: 9n, state: { root, nextLeaf, queue, gas } };
+  const { root, nextLeaf, queue, work } = ledger.state();
+  const batch = {
+    ...firstBatch({ number: 4n, timestamp: 1_000n }),
+    number: 9n,
+    state: { root, nextLeaf, queue, work },
+  };
   return { ledger, batch, entries: [Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(9)] };
 }
 

@@ -19,8 +19,8 @@ function keep(files: SnapshotFiles, number: bigint): Promise<void> {
   const settled = new Ledger(crypto);
   settled.append({ kind: "Balance", account: 1, asset: 0, amount: number });
   settled.commit(0n);
-  const { root, nextLeaf, queue, gas } = settled.state();
-  const batch = { ...firstBatch({ number: 4n, timestamp: number }), number, state: { root, nextLeaf, queue, gas } };
+  const { root, nextLeaf, queue, work } = settled.state();
+  const batch = { ...firstBatch({ number: 4n, timestamp: number }), number, state: { root, nextLeaf, queue, work } };
   const final = { batch, hash: hexlify(batchHash(crypto, batch)) };
   const node = { replica: { final, settled }, at: { head: { queueLength: 0n }, block: { number: 5n } } } as Follower;
   const emptyQueue: Pick<QueueReader, "entries"> = { entries: async () => [] };

@@ -147,7 +147,7 @@ describe("The sequencer under layer 1's clocks", () => {
     expect(await pay(STAKER)).to.equal("BUSY");
     expect(chain.latest.batch).to.equal(before);
     await postAll();
-    expect(chain.latest.batch.state.gas - before.state.gas).to.equal(BigInt(moves) * 1_000_000n);
+    expect(chain.latest.batch.state.work - before.state.work).to.equal(BigInt(moves) * 1_000_000n);
     await pass(1n);
     expect(await pay(FREE)).to.equal("taken");
   });
@@ -187,12 +187,12 @@ describe("The sequencer under layer 1's clocks", () => {
     for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });
     force({ kind: "Withdraw", from: balanceOf(FREE), amount: 7n, ...EXIT });
     await postAll();
-    expect(chain.latest.batch.state.gas - before.gas).to.equal(2_000n * 1_000_000n);
+    expect(chain.latest.batch.state.work - before.work).to.equal(2_000n * 1_000_000n);
     expect(running.sequencer.state?.leaf(before.nextLeaf)).to.include({ kind: "Exit", amount: 7n });
 
     // A checkpoint keeps the gas.
     await running.stop();
     await run();
-    expect(running.sequencer.state?.engine.ledger.gas).to.equal(chain.latest.batch.state.gas);
+    expect(running.sequencer.state?.engine.ledger.work).to.equal(chain.latest.batch.state.work);
   });
 });

@@ -31,7 +31,7 @@ function numbered(number: bigint, ...segments: readonly PostedSegment[]): Sealed
   const hash = new Uint8Array(32).fill(9);
   return {
     header,
-    state: { root: hash, nextLeaf: 3, queue: 2n, gas: 0n, hash },
+    state: { root: hash, nextLeaf: 3, queue: 2n, work: 0n, hash },
     segments,
     results: [],
     transactions: 1,

@@ -10,7 +10,7 @@ import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
 const CLAIM = {
   parent: `0x${"11".repeat(32)}`,
   parentBlock: 7n,
-  state: { root: `0x${"22".repeat(32)}`, nextLeaf: 3n, queue: 4n, gas: 9n },
+  state: { root: `0x${"22".repeat(32)}`, nextLeaf: 3n, queue: 4n, work: 9n },
   time: 5n,
   queueTime: 6n,
 };
@@ -33,7 +33,7 @@ describe("calls that post a batch", () => {
   it("are written as ethers does, however long their segments are", () => {
     const hash = new Uint8Array(32).fill(0x22);
     const header = { number: 1n, time: 5n, queueTime: 6n, movesHalt: NO_HALT, entries: [] };
-    const state = { root: hash, nextLeaf: 3, queue: 4n, gas: 9n, hash };
+    const state = { root: hash, nextLeaf: 3, queue: 4n, work: 9n, hash };
     const parent = { hash: new Uint8Array(32).fill(0x11), blockNumber: 7n } as ChainHead;
     for (const length of [1, 29, 30, 31, 6_000]) {
       const posted = [{ body: new Uint8Array(length).fill(length), claimed: hash }];

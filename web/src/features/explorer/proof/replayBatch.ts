@@ -168,7 +168,7 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
       root: hexToBytes(state.root),
       nextLeaf: Number(u64(state.nextLeaf)),
       queue: u64(state.queue),
-      gas: u64(state.gas),
+      work: u64(state.work),
     },
     mode: mode === DATA_MODE.Blobs ? mode : DATA_MODE.Calldata,
     segments: Number(u64(json.segments)),
