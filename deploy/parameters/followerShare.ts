@@ -17,12 +17,29 @@ const TARGET_SHARE = 0.45;
 const SEGMENT_STEP_MICROS = 100;
 
 const cost = z.number().positive();
+const SEGMENTS = z.record(z.string(), z.object({ micros: cost, work: z.number().nonnegative() }));
 const COSTS = z.object({
   followerBatchMs: cost,
   followerBlobMs: cost,
-  followerSegmentMs: cost,
+  worstSegments: SEGMENTS,
   rulesWorstGasPerSecond: cost,
 });
+
+type Segment = z.output<typeof SEGMENTS>[string];
+
+/** Returns the ratio of a follower's time for a measured segment to the time that the segment is charged. */
+export function segmentShare({ segmentMicros, gasPerMicro }: WorkRates, { micros, work }: Segment): number {
+  return micros / (Number(segmentMicros) + work / Number(gasPerMicro));
+}
+
+/**
+ * Returns the largest share of a segment's charge for a follower whose cache holds a tenth of the state, or undefined if
+ * it has not been measured. A deployment does not check this share, because validators must cache the whole state.
+ */
+export function uncachedShare(rates: WorkRates, results: unknown): number | undefined {
+  const { data } = z.object({ uncachedSegments: SEGMENTS }).safeParse(results);
+  return data && Math.max(...Object.values(data.uncachedSegments).map((each) => segmentShare(rates, each)));
+}
 
 /**
  * Compares a follower's measured processing time with the time that the batch rate limit charges for the same work.
@@ -35,13 +52,13 @@ export function followerShares(rates: WorkRates, results: unknown): Readonly<Rec
   return {
     batch: (1_000 * costs.followerBatchMs) / Number(rates.batchMicros),
     blob: (1_000 * costs.followerBlobMs) / Number(rates.blobMicros),
-    segment: (1_000 * costs.followerSegmentMs) / Number(rates.segmentMicros),
+    segment: Math.max(...Object.values(costs.worstSegments).map((each) => segmentShare(rates, each))),
     rules: (1e6 * Number(rates.gasPerMicro)) / costs.rulesWorstGasPerSecond,
   };
 }
 
 /**
- * Derives the rates for segments and for calls to rules from a follower's measured worst cases, rounding to the safe
+ * Derives the rates for segments and for work from a follower's measured worst cases, rounding to the safe
  * side. Returns undefined if a measurement is missing.
  *
  * The rates for batches and blobs are not derived, because they must also cover the latency of an RPC provider.
@@ -50,9 +67,15 @@ export function followerShares(rates: WorkRates, results: unknown): Readonly<Rec
 export function derivedRates(results: unknown): { segmentMicros: number; gasPerMicro: number } | undefined {
   const { data: costs } = COSTS.safeParse(results);
   if (costs === undefined) return undefined;
-  const steps = Math.ceil((1_000 * costs.followerSegmentMs) / TARGET_SHARE / SEGMENT_STEP_MICROS);
-  const gasPerMicro = Math.floor((TARGET_SHARE * costs.rulesWorstGasPerSecond) / 1e6);
-  return { segmentMicros: steps * SEGMENT_STEP_MICROS, gasPerMicro };
+  const segments = Object.values(costs.worstSegments);
+  const emptyMicros = Math.max(0, ...segments.filter(({ work }) => work === 0).map(({ micros }) => micros));
+  const steps = Math.max(1, Math.ceil(emptyMicros / TARGET_SHARE / SEGMENT_STEP_MICROS));
+  const segmentMicros = steps * SEGMENT_STEP_MICROS;
+  const workPerMicro = segments
+    .filter(({ micros }) => micros / TARGET_SHARE > segmentMicros)
+    .map(({ micros, work }) => work / (micros / TARGET_SHARE - segmentMicros));
+  const gasPerMicro = Math.floor(Math.min((TARGET_SHARE * costs.rulesWorstGasPerSecond) / 1e6, ...workPerMicro));
+  return { segmentMicros, gasPerMicro };
 }
 
 /**
@@ -74,7 +97,8 @@ export function requireFollowable(
     throw new DeploymentError(
       `would let batches use ${share.toPrecision(3)} of a follower's time, according to ` +
         `tools/bench/results/layer2.json. The limit is ${MAX_SHARE}. ` +
-        `${part === "rules" ? "Lower gasPerMicro" : "Raise this rate"} in deploy/parameters/layer2.ts.`,
+        `${part === "batch" || part === "blob" ? "Raise this rate" : "Use the benchmark's derivedRates"} in ` +
+        "protocol/layer2/batches/batchRateLimiter.ts.",
       { key: `rates.${part}` },
     );
   }

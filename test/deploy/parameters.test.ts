@@ -3,7 +3,7 @@ import { Wallet, ZeroAddress, id } from "ethers";
 import { liveParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { thrownBy } from "../support/expectError";
-import { LIVE_RATES } from "../../deploy/parameters/layer2";
+import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { derivedRates, requireFollowable } from "../../deploy/parameters/followerShare";
 
 const account = (name: string): string => new Wallet(id(name)).address;
@@ -199,7 +199,7 @@ describe("deployment parameters of a live network", () => {
       bond: 100n * 10n ** 18n,
       challengeSeconds: 7n * 86_400n,
       openSeconds: 86_400n,
-      rates: LIVE_RATES,
+      rates: WORK_RATES,
       l1QueueGasPrice: 100_000_000n,
       bnbDepositCap: 100n * 10n ** 18n,
       cosDepositCap: 1_000_000n * 10n ** 18n,
@@ -232,11 +232,12 @@ describe("deployment parameters of a live network", () => {
 
   it("have no rates at which the recorded follower needs more than half of its time", () => {
     const live = parameters();
-    const rollup = { ...live.rollup!, rates: { ...LIVE_RATES, segmentMicros: 1n } };
+    const rollup = { ...live.rollup!, rates: { ...WORK_RATES, segmentMicros: 1n } };
     expect(thrownBy(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
     validateParameters({ ...live, rollup, chainId: 31_337n }, DEPLOYER);
 
-    const costs = { followerBatchMs: 50, followerBlobMs: 5, followerSegmentMs: 1, rulesWorstGasPerSecond: 40e6 };
+    const worstSegments = { empty: { micros: 1_000, work: 0 }, full: { micros: 1_900, work: 40_000 } };
+    const costs = { followerBatchMs: 50, followerBlobMs: 5, worstSegments, rulesWorstGasPerSecond: 40e6 };
     const rates = {
       batchMicros: 100_000n,
       blobMicros: 10_000n,
@@ -254,14 +255,18 @@ describe("deployment parameters of a live network", () => {
     for (const [part, change] of Object.entries(changes)) {
       expect(thrownBy(() => requireFollowable({ ...rates, ...change }, costs)).key).to.equal(`rates.${part}`);
     }
+    const slower = { ...costs, worstSegments: { ...worstSegments, full: { micros: 2_001, work: 40_000 } } };
+    expect(thrownBy(() => requireFollowable(rates, slower)).key).to.equal("rates.segment");
     expect(thrownBy(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
   });
 
   it("derive rates that leave the recorded follower more than half of its time", () => {
-    const costs = { followerBatchMs: 1, followerBlobMs: 1, followerSegmentMs: 2.26, rulesWorstGasPerSecond: 68.8e6 };
-    expect(derivedRates(costs)).to.deep.equal({ segmentMicros: 5_100, gasPerMicro: 30 });
-    requireFollowable({ ...LIVE_RATES, segmentMicros: 5_100n, gasPerMicro: 30n }, costs);
-    expect(derivedRates({ ...costs, followerSegmentMs: undefined })).to.equal(undefined);
+    const worstSegments = { empty: { micros: 100, work: 0 }, full: { micros: 2_250, work: 100_000 } };
+    const costs = { followerBatchMs: 1, followerBlobMs: 1, worstSegments, rulesWorstGasPerSecond: 68.8e6 };
+    expect(derivedRates(costs)).to.deep.equal({ segmentMicros: 300, gasPerMicro: 21 });
+    requireFollowable({ ...WORK_RATES, segmentMicros: 300n, gasPerMicro: 21n }, costs);
+    expect(derivedRates({ ...costs, rulesWorstGasPerSecond: 36e6 })).to.include({ gasPerMicro: 16 });
+    expect(derivedRates({ ...costs, worstSegments: undefined })).to.equal(undefined);
   });
 
   it("pay what is slashed to the treasury and the community's part to the community, the multisig by default", () => {

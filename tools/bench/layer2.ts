@@ -7,6 +7,7 @@ import { engineRates } from "./layer2/engine";
 import { followers } from "./layer2/follower";
 import { followerParts, sharesOf } from "./layer2/followerShare";
 import { rulesRates } from "./layer2/rules";
+import { seatedPlayers } from "./layer2/seatedPlayers";
 import { worstSegments } from "./layer2/worstSegments";
 import { readArguments } from "../arguments";
 import { measureParts, record, recorded } from "./record";
@@ -22,6 +23,7 @@ const PARTS: Readonly<Record<string, () => Promise<Record<string, unknown>>>> = 
   segments: worstSegments,
   rules: rulesRates,
   followerParts,
+  players: seatedPlayers,
   endToEnd,
   attacked: attackedTransfers,
 };
@@ -36,8 +38,9 @@ async function main(): Promise<void> {
   for (const [index, [name, measure]] of chosen.entries()) {
     console.log(`measuring ${name} (${index + 1} of ${chosen.length}, after ${Math.round(process.uptime())} s)`);
     Object.assign(results, await measureParts([measure]));
-    // Gas is the same on every machine.
-    if (name !== "contract") results.machines = { ...(results.machines as object), [name]: MACHINE };
+    // Gas and charges are the same on every machine.
+    if (name !== "contract" && name !== "players")
+      results.machines = { ...(results.machines as object), [name]: MACHINE };
     const shares = sharesOf(results);
     if (shares !== undefined) {
       Object.assign(results, { followerShares: shares, followerShare: Math.max(...Object.values(shares)) });
@@ -49,7 +52,9 @@ async function main(): Promise<void> {
   console.log(
     `followerShare: ${String(results.followerShare)}, the largest of ${JSON.stringify(results.followerShares)}`,
   );
-  console.log(`derivedRates, for LIVE_RATES in deploy/parameters/layer2.ts: ${JSON.stringify(results.derivedRates)}`);
+  console.log(
+    `derivedRates, for WORK_RATES in protocol/layer2/batches/batchRateLimiter.ts: ${JSON.stringify(results.derivedRates)}`,
+  );
 }
 
 void main();

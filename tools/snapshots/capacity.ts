@@ -1,11 +1,11 @@
 import * as z from "zod";
-import { followerShares } from "../../deploy/parameters/followerShare";
-import { LIVE_RATES } from "../../deploy/parameters/layer2";
+import { segmentShare } from "../../deploy/parameters/followerShare";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
-import { WHOLE_CLOCK, gasMicros, segmentMicros } from "../../relayer/layer2/sequencer/quotas/costs";
+import { WHOLE_CLOCK } from "../../relayer/layer2/sequencer/quotas/costs";
+import { MAX_IN_SEGMENT } from "../../protocol/layer2/batches/meter";
 import { recorded } from "../bench/record";
-import { GAME_CALLS, GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
+import { GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
 import { code } from "../docs/blocks";
 import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
 
@@ -16,15 +16,23 @@ const SLOWEST_SHOWN = 5;
 
 const number = z.number();
 const TABLES = z.object({
-  ...{ tables: number, moveP50Ms: number, moveP95Ms: number, lostMoves: number, siteCores: number },
-  ...{ seatedPlayers: number, postingGasPerGame: number },
-  rates: z.object({ segmentMicros: number, gasPerMicro: number }),
+  tables: number,
+  moveP50Ms: number,
+  moveP95Ms: number,
+  lostMoves: number,
+  siteCores: number,
+  postingGasPerGame: number,
 });
+const SEGMENT = z.object({ micros: number, work: number });
 const LAYER2 = z.looseObject({
-  worstSegmentMs: z.record(z.string(), number),
+  worstSegments: z.object({ "posted Transfer": SEGMENT }).catchall(SEGMENT),
+  followerShares: z.record(z.string(), number),
+  seatedPlayers: number,
+  seatedPlayersBySample: z.record(z.string(), number),
   machines: z.object({ segments: z.string() }),
 });
 type Tables = z.output<typeof TABLES>;
+type Layer2 = z.output<typeof LAYER2>;
 
 const exact = (value: number | bigint): string => value.toLocaleString("en-US");
 /** Formats a figure with two significant digits, which is as precise as the benchmarks are. */
@@ -38,46 +46,51 @@ export function snapshotCapacity(check: boolean): boolean {
 /**
  * Returns the pages that quote the rollup's rates or capacity, by path. Their generated parts are computed from the
  * rates and from the recorded benchmarks.
- * @throws If the recorded `tables` benchmark ran with other rates.
  */
 export function capacityPages(): ReadonlyMap<string, string> {
-  const [tables, layer2] = [TABLES.parse(recorded("tables")), LAYER2.parse(recorded("layer2"))];
-  if ((["segmentMicros", "gasPerMicro"] as const).some((name) => tables.rates[name] !== Number(LIVE_RATES[name]))) {
-    throw new Error("tools/bench/results/tables.json was measured with other rates. Run npm run bench -- tables.");
-  }
+  const tables = TABLES.parse(recorded("tables"));
+  const layer2 = LAYER2.parse(recorded("layer2"));
   const parts = {
-    ...{ summary: summaryOf(tables), rollup: rollupTable(tables), games: gamesTable(tables), site: siteTable(tables) },
-    ...{ scale: scaleTable(tables), rates: ratesTable(), follower: followerTables(layer2) },
+    summary: summaryOf(tables, layer2),
+    rollup: rollupTable(layer2),
+    games: gamesTable(layer2),
+    site: siteTable(tables),
+    scale: scaleTable(tables, layer2),
+    rates: ratesTable(),
+    follower: followerTables(layer2),
   };
   const pages = ["README.md", "docs/guides/operate/capacity.md", "docs/specification/rollup-settlement.md"];
   return new Map(pages.map((page) => [page, withParts(page, parts)]));
 }
 
-function summaryOf({ seatedPlayers, tables, moveP95Ms }: Tables): string {
+function summaryOf({ tables, moveP95Ms }: Tables, { seatedPlayers }: Layer2): string {
   return [
-    `One rollup carries about ${rough(seatedPlayers)} seated tic-tac-toe players at the rates of a public network.`,
+    `One rollup carries about ${rough(seatedPlayers)} seated tic-tac-toe players (\`npm run bench -- layer2\`).`,
     `With ${exact(tables)} games in progress, 95% of moves reach the opponent within ${exact(moveP95Ms)} ms`,
     "(`npm run bench -- tables`).",
   ].join("\n");
 }
 
-function rollupTable({ seatedPlayers }: Tables): string {
+/** Returns the microseconds that a measured segment is charged. */
+function chargeOf({ work }: z.output<typeof SEGMENT>): number {
+  return Number(WORK_RATES.segmentMicros) + work / Number(WORK_RATES.gasPerMicro);
+}
+
+function rollupTable({ seatedPlayers, worstSegments }: Layer2): string {
+  const transfers = (MAX_IN_SEGMENT * WHOLE_CLOCK) / chargeOf(worstSegments["posted Transfer"]);
   const rows = [
     ["Seated tic-tac-toe players", rough(seatedPlayers)],
-    ["Transfers per second, at most", rough(WHOLE_CLOCK / segmentMicros(LIVE_RATES, "Transfer"))],
+    ["Transfers per second", rough(transfers)],
     // An account and its first balance are two leaves.
-    ["New accounts per day without a deposit", rough((DAY_SECONDS * 1_000) / Number(2n * LIVE_RATES.leafMillis))],
+    ["New accounts per day without a deposit", rough((DAY_SECONDS * 1_000) / Number(2n * WORK_RATES.leafMillis))],
   ];
   return alignedTable(["Limit of one rollup", "Capacity"], rows);
 }
 
-function gamesTable({ seatedPlayers }: Tables): string {
-  const measuredMicros = (2 * GAME_SECONDS * WHOLE_CLOCK) / seatedPlayers;
-  // Putt is a single-player game, which does not use the rollup.
-  const { Putt: _, ...onLayer2 } = SAMPLE_CALL_GAS;
-  const rows = Object.entries(onLayer2).map(([game, callGas]) => {
-    const micros = measuredMicros + GAME_CALLS * gasMicros(LIVE_RATES, callGas - SAMPLE_CALL_GAS.TicTacToe);
-    return [code(game), exact(callGas), rough((seatedPlayers * measuredMicros) / micros)];
+function gamesTable({ seatedPlayersBySample }: Layer2): string {
+  const rows = Object.entries(SAMPLE_CALL_GAS).flatMap(([game, callGas]) => {
+    const players = seatedPlayersBySample[game];
+    return players === undefined ? [] : [[code(game), exact(callGas), rough(players)]];
   });
   return alignedTable(["Game", "Call gas", "Seated players"], rows);
 }
@@ -93,7 +106,7 @@ function siteTable({ tables, moveP50Ms, moveP95Ms, lostMoves, siteCores }: Table
   return alignedTable(["Measurement", "Result"], rows);
 }
 
-function scaleTable({ seatedPlayers, postingGasPerGame }: Tables): string {
+function scaleTable({ postingGasPerGame }: Tables, { seatedPlayers }: Layer2): string {
   const sizes = [1_000, Number(seatedPlayers.toPrecision(2)), 100_000];
   const row = (title: string, figure: (gamesPerSecond: number) => number): readonly string[] => [
     title,
@@ -112,21 +125,30 @@ function scaleTable({ seatedPlayers, postingGasPerGame }: Tables): string {
 
 function ratesTable(): string {
   const names = ["batchMicros", "blobMicros", "segmentMicros", "gasPerMicro", "leafMillis"] as const;
-  const rows = names.map((name) => [code(name), exact(LIVE_RATES[name]), exact(WORK_RATES[name])]);
-  return alignedTable(["Rate", "Public networks", "Local networks"], rows);
+  const rows = names.map((name) => [code(name), exact(WORK_RATES[name])]);
+  return alignedTable(["Rate", "Value"], rows);
 }
 
-function followerTables(layer2: z.output<typeof LAYER2>): string {
-  const slowest = Object.entries(layer2.worstSegmentMs).sort(([, a], [, b]) => b - a);
-  const segments = slowest.slice(0, SLOWEST_SHOWN).map(([kind, ms]) => [code(kind), `${ms.toFixed(2)} ms`]);
-  const shares = Object.entries(followerShares(LIVE_RATES, layer2) ?? {});
+function followerTables(layer2: Layer2): string {
+  const percent = (share: number): string => `${Math.round(100 * share)}%`;
+  const millis = (micros: number): string => `${(micros / 1_000).toFixed(2)} ms`;
+  const segments = Object.entries(layer2.worstSegments)
+    .sort(([, a], [, b]) => segmentShare(WORK_RATES, b) - segmentShare(WORK_RATES, a))
+    .slice(0, SLOWEST_SHOWN)
+    .map(([load, segment]) => [
+      load.replace(/[A-Z]\w+/, code),
+      millis(segment.micros),
+      millis(chargeOf(segment)),
+      percent(segmentShare(WORK_RATES, segment)),
+    ]);
+  const shares = Object.entries(layer2.followerShares);
   return [
-    `These are the slowest segments on ${layer2.machines.segments}:`,
-    alignedTable(["Segment filled with", "Follower's time"], segments),
-    `A segment is charged ${Number(LIVE_RATES.segmentMicros) / 1_000} ms. A follower needs at most these shares of the charged time:`,
+    `On ${layer2.machines.segments}, with the whole state in the cache, these segments take the largest share of their charge:`,
+    alignedTable(["Segment filled with", "Follower's time", "Charge", "Share"], segments),
+    "The follower needs at most these shares of the charged time:",
     alignedTable(
       ["Charge for", "Follower's share"],
-      shares.map(([part, share]) => [part, `${Math.round(100 * share)}%`]),
+      shares.map(([part, share]) => [part, percent(share)]),
     ),
   ].join("\n\n");
 }

@@ -11,7 +11,7 @@ import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { Replica, type PostedBatch } from "../../../relayer/layer2/replica/replica";
 import { ReplicaFile } from "../../../relayer/layer2/replica/replicaFile";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
-import { RecoveryThread } from "../../../relayer/layer2/signatures/recoveryThread";
+import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
 import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments, execute } from "./transfers";
 
 /**
@@ -73,7 +73,7 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   });
   const { ledger } = file.clear();
   openAccounts(ledger, owners, ACCOUNTS);
-  const recovery = new RecoveryThread(crypto);
+  const recovery = SignatureWorkers.start(1);
   const rules = { execute: () => fail("nobody plays here") };
   const replica = new Replica({ ledger, crypto, digests, rules, recovery }, file.begin(batchOf(0n)));
   await replica.save(true);

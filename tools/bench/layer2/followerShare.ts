@@ -9,13 +9,13 @@ import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
 import { Layer2, PARAMS, deployRollupFrom } from "../../../test/support/layer2/rollup";
 import { segmentOf } from "../../../test/support/layer2/ledger";
-import { followerShares } from "../../../deploy/parameters/followerShare";
-import { LIVE_RATES } from "../../../deploy/parameters/layer2";
+import { followerShares, uncachedShare } from "../../../deploy/parameters/followerShare";
+import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { accountsOn, providerAt } from "../../../test/support/localAccounts";
 
 const CHAIN_ID = 31_337;
 const BATCHES = 100;
-const BLOBS = 20;
+const BLOBS = 200;
 
 /** Measures a follower's fixed processing time per batch and per blob, excluding the time for their segments. */
 export async function followerParts(): Promise<Record<string, number>> {
@@ -64,29 +64,30 @@ async function batchMs(): Promise<number> {
 }
 
 /**
- * Measures the milliseconds to verify a blob against its KZG proof. Returns the fastest time, because other load can
- * only slow it down.
+ * Measures the mean milliseconds to verify a blob against its KZG proof.
  */
 function blobMs(): number {
   const kzg = createKzg();
   const [blob] = encodeBlobs([{ body: new Uint8Array(1_500).fill(7), claimed: new Uint8Array(32) }]) as [Uint8Array];
   const commitment = kzg.blobToKzgCommitment(blob);
   const proof = kzg.computeBlobKzgProof(blob, commitment);
-  const times = Array.from({ length: BLOBS }, () => {
+  // The first verification is a warm-up.
+  const [, ...times] = Array.from({ length: 1 + BLOBS }, () => {
     const began = performance.now();
     if (!kzg.verifyBlobKzgProof(blob, commitment, proof)) throw new Error("a true proof was refused");
     return performance.now() - began;
   });
-  return Number(Math.min(...times).toPrecision(3));
+  return Number((times.reduce((sum, ms) => sum + ms) / BLOBS).toPrecision(3));
 }
 
 /**
- * Returns the rounded fraction of a follower's time that each kind of work takes at the rate limits of live networks.
+ * Returns the rounded fraction of a follower's time that each kind of work takes at the rate limit.
  * Returns undefined until all parts have been measured.
  */
 export function sharesOf(results: unknown): Readonly<Record<string, number>> | undefined {
-  const shares = followerShares(LIVE_RATES, results);
-  return (
-    shares && Object.fromEntries(Object.entries(shares).map(([part, share]) => [part, Number(share.toPrecision(2))]))
-  );
+  const shares = followerShares(WORK_RATES, results);
+  const uncached = uncachedShare(WORK_RATES, results);
+  if (shares === undefined || uncached === undefined) return undefined;
+  const parts = Object.entries({ ...shares, "uncached segment": uncached });
+  return Object.fromEntries(parts.map(([part, share]) => [part, Number(share.toPrecision(2))]));
 }

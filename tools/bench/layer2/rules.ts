@@ -10,10 +10,11 @@ import { assemble } from "../../../test/support/assemble";
 
 const MAX_CODE_BYTES = 24_576;
 const GAS_PER_HASHED_WORD = 6;
-const CALLS = 40;
-/** Moves per measurement window. The fastest window is reported. */
-const MOVES = 1_000;
-const WINDOWS = 50;
+/** The number of measured calls of each loop. One more comes before them as a warm-up. */
+const CALLS = 20;
+/** How often a short loop repeats its body before it jumps back. */
+const SHORT_LOOP = 100;
+const MOVES = 50_000;
 
 const MAX = `0x${"ff".repeat(32)}`;
 const ODD = `0x${"ff".repeat(31)}01`;
@@ -65,14 +66,14 @@ const LOOPS: Readonly<Record<string, Loop>> = {
 };
 
 /**
- * Assembles a loop that repeats `body` up to the maximum code size, and then jumps back to its start until the gas runs
- * out.
+ * Assembles a loop that repeats `body`, and then jumps back to its start until the gas runs out.
+ * @param maxTimes Limits the repetitions, which otherwise fill the maximum code size.
  */
-function loopOf(words: string, body: string): Uint8Array {
+function loopOf(words: string, body: string, maxTimes = Infinity): Uint8Array {
   const start = assemble(`${words} JUMPDEST`);
   const repeated = assemble(body);
   const end = assemble(`0x${(start.length - 1).toString(16).padStart(4, "0")} JUMP`);
-  const times = Math.floor((MAX_CODE_BYTES - start.length - end.length) / repeated.length);
+  const times = Math.min(maxTimes, Math.floor((MAX_CODE_BYTES - start.length - end.length) / repeated.length));
   return Uint8Array.from([...start, ...Array.from({ length: times }, () => [...repeated]).flat(), ...end]);
 }
 
@@ -83,12 +84,12 @@ function timeMs(work: () => void): number {
 }
 
 /**
- * Returns the fastest time of each workload, because other load on the machine can only slow it down. The workloads are
- * interleaved, so that a brief spike in load cannot affect all runs of one workload.
+ * Returns the mean time of each workload. The workloads are interleaved, so that a brief spike in load does not affect
+ * all runs of one workload.
  */
-function fastestMs(works: readonly (() => void)[]): readonly number[] {
-  const rounds = Array.from({ length: CALLS }, () => works.map(timeMs));
-  return works.map((_, i) => Math.min(...rounds.map((times) => times[i] as number)));
+function meanMs(works: readonly (() => void)[]): readonly number[] {
+  const [, ...rounds] = Array.from({ length: 1 + CALLS }, () => works.map(timeMs));
+  return works.map((_, i) => rounds.reduce((sum, times) => sum + (times[i] as number), 0) / CALLS);
 }
 
 /**
@@ -104,8 +105,9 @@ function worstLoop(evm: RulesEvm) {
     throw new Error(`these allowed opcodes have no benchmark loop: ${missing.join(", ")}. Add them to LOOPS`);
   }
   const hashed = new Uint8Array(32 * Math.floor(MAX_CALL_GAS / GAS_PER_HASHED_WORD));
-  const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body));
-  const [nativeHashGasPerSecond, ...rates] = fastestMs([
+  // A block's gas is charged in advance, so a call to a long loop fails before it has executed what it paid for.
+  const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body, SHORT_LOOP));
+  const [nativeHashGasPerSecond, ...rates] = meanMs([
     () => createHash("sha3-256").update(hashed).digest(),
     ...codes.map((code) => () => evm.run(code, new Uint8Array(0), MAX_CALL_GAS)),
   ]).map((ms) => Math.round((MAX_CALL_GAS / ms) * 1_000));
@@ -121,7 +123,7 @@ function worstLoop(evm: RulesEvm) {
 function firstCall(evm: RulesEvm): { readonly rulesLoadMs: number; readonly gasPerSecond: number } {
   const code = loopOf("", "JUMPDEST");
   const calls = [0, MAX_CODE_BYTES].map((gas) => () => evm.run(code.slice(), new Uint8Array(0), gas));
-  const [loadMs, callMs] = fastestMs(calls) as [number, number];
+  const [loadMs, callMs] = meanMs(calls) as [number, number];
   const gasPerSecond = Math.round((MAX_CODE_BYTES / (callMs - loadMs)) * 1_000);
   return { rulesLoadMs: Number(loadMs.toPrecision(2)), gasPerSecond };
 }
@@ -130,13 +132,9 @@ function firstCall(evm: RulesEvm): { readonly rulesLoadMs: number; readonly gasP
 async function moveMs(evm: RulesEvm): Promise<number> {
   const rules = new EvmRules(evm, getBytes((await artifacts.readArtifact("TicTacToe")).deployedBytecode));
   const state = (await rules.start(new Uint8Array(0), 2n)) as Uint8Array;
-  const times: number[] = [];
-  for (let window = 0; window < WINDOWS; window++) {
-    const began = performance.now();
-    for (let move = 0; move < MOVES; move++) await rules.play(state, 0n, Uint8Array.of(4));
-    times.push((performance.now() - began) / MOVES);
-  }
-  return Number(Math.min(...times).toPrecision(2));
+  const began = performance.now();
+  for (let move = 0; move < MOVES; move++) await rules.play(state, 0n, Uint8Array.of(4));
+  return Number(((performance.now() - began) / MOVES).toPrecision(2));
 }
 
 /**

@@ -1,96 +1,104 @@
-import { fail } from "node:assert";
-import { mkdtempSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { percentile } from "../../../devnet/traffic/observer";
-import { MIN_CALL_GAS } from "../../../protocol/game/gameCall";
-import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
-import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
-import { CodeCache } from "../../../relayer/layer2/follower/codeCache";
-import { StoredRules } from "../../../relayer/layer2/follower/storedRules";
-import type { KnownBatch } from "../../../relayer/layer2/replica/knownBatch";
-import { Replica, type PostedBatch } from "../../../relayer/layer2/replica/replica";
-import { ReplicaFile, SHARE_OF_SAVING } from "../../../relayer/layer2/replica/replicaFile";
-import { RecoveryThread } from "../../../relayer/layer2/signatures/recoveryThread";
-import { systemClock } from "../../../runtime/systemClock";
-import { RulesBookExecutor, type RulesExecutor } from "../../../sdk/rules/rulesExecutor";
-import { TRANSACTION_KINDS, fill } from "../../../test/support/layer2/heaviestSegments";
-import { HostilePoster, hostileCodeAt } from "./hostileBatches";
+import { join, resolve } from "node:path";
+import { serialize } from "node:v8";
+import { buildSync } from "esbuild";
+import { REPLICA_FILES } from "../../../relayer/layer2/replica/replicaDatabase";
+import { SHARE_OF_SAVING } from "../../../relayer/layer2/replica/replicaFile";
+import { NATIVE_PACKAGES } from "../../build/nativePackages";
+import { HostilePoster, LOADS, nameOf, type HostileBatch, type Load } from "./hostileBatches";
+import {
+  AMPLE_CACHE_BYTES,
+  WORKLOAD_FILE,
+  hostileRules,
+  openState,
+  type Times,
+  type Workload,
+} from "./hostileFollower";
 import { makeAccounts, openAccounts } from "./transfers";
 
 const ACCOUNTS = 1_000_000;
-const SEGMENTS_IN_BATCH = 128;
-/** The number of batches of each transaction type. The first is discarded as a warm-up. */
-const ROUNDS = 4;
-/** Validators must size their cache to hold the whole state. */
-const CACHE_BYTES = 4e9;
-const ROLLUP = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
+const SEGMENTS_IN_BATCH = 64;
+/** The part of the stored state that fits in the small cache. */
+const CACHED_SHARE = 0.1;
+/** The load of the first batch, which is not counted because it finds the small cache empty and has no pages to evict. */
+const FIRST_LOAD: Load = { form: "posted", kind: "Transfer" };
 
-/** Returns an executor that has seen all these rules contracts, which are more than it can keep in memory. */
-async function rulesWith(addresses: readonly string[], directory: string): Promise<RulesExecutor> {
-  let codeAt = hostileCodeAt;
-  const store = { code: async (_: unknown, address: string) => codeAt(address), keepCode: async () => undefined };
-  const stored = new StoredRules(ROLLUP, { rollup: store }, { getCode: fail }, new CodeCache(directory));
-  for (const address of addresses) await stored.rulesAt(address, MIN_CALL_GAS);
-  codeAt = () => fail("the follower queried its database, which this benchmark does not measure");
-  return new RulesBookExecutor(stored);
-}
-
-/** Returns the milliseconds that a follower takes to execute each batch and to apply it to its final state. */
-async function timesOf(replica: Replica, batches: readonly PostedBatch[]): Promise<readonly number[]> {
-  const times: number[] = [];
-  for (const posted of batches) {
-    const began = performance.now();
-    const { kind } = await replica.apply(posted, { entries: [], movesHalt: NO_HALT });
-    if (kind !== "applied") fail("a valid batch was found invalid");
-    replica.finalize(posted.batch.number);
-    times.push(performance.now() - began);
-  }
-  return times;
-}
-
-/** Returns the milliseconds for each batch. The batches cycle through the transaction types. */
-async function measure(directory: string): Promise<readonly number[]> {
-  const accounts = await makeAccounts(ACCOUNTS, 1);
-  const { crypto, digests, owners } = accounts;
-  const poster = new HostilePoster(accounts);
-  const bodies = Array.from({ length: ROUNDS }, () => TRANSACTION_KINDS)
-    .flat()
-    .map((kind) => Array.from({ length: SEGMENTS_IN_BATCH }, () => poster.body(kind)));
-  const first: KnownBatch = poster.begin(accounts.ledger);
-  const rules = await rulesWith(poster.rulesAddresses, directory);
-  const batches: PostedBatch[] = [];
-  for (const each of bodies) batches.push(await poster.post(batches.at(-1) ?? first, each, rules));
-
-  const options = { directory, rollup: ROLLUP, provesFinal: true, cacheBytes: CACHE_BYTES, crypto, clock: systemClock };
-  const [file, recovery] = [new ReplicaFile(options), new RecoveryThread(crypto)];
+/** Writes the follower's state and one batch of each load into a directory, and returns the batches. */
+async function prepare(directory: string): Promise<readonly HostileBatch[]> {
+  const keys = await makeAccounts(0, 1);
+  const file = openState(directory, keys.crypto, AMPLE_CACHE_BYTES, false);
+  const { ledger } = file.clear();
+  const poster = new HostilePoster({ ...keys, ledger });
+  const batches: HostileBatch[] = [];
   try {
-    const ledgers = file.clear();
-    for (const ledger of Object.values(ledgers)) {
-      openAccounts(ledger, owners, ACCOUNTS);
-      poster.begin(ledger);
+    openAccounts(ledger, keys.owners, ACCOUNTS);
+    const loads = [FIRST_LOAD, ...LOADS].map((load) => ({
+      load,
+      contents: Array.from({ length: SEGMENTS_IN_BATCH }, () => poster.content(load)),
+    }));
+    const first = poster.begin(ledger);
+    await file.begin(first).save();
+    // The poster's later changes are not saved.
+    const rules = await hostileRules(poster.rulesAddresses, directory);
+    for (const { load, contents } of loads) {
+      batches.push(await poster.post(batches.at(-1) ?? first, load, contents, rules));
     }
-    return await timesOf(new Replica({ ...ledgers, crypto, digests, rules, recovery }, file.begin(first)), batches);
   } finally {
-    await Promise.all([recovery.close(), file.close()]);
+    await file.close();
   }
+
+  // Opening the file with a final state adds a copy of the pages.
+  const withFinal = openState(directory, keys.crypto, AMPLE_CACHE_BYTES);
+  await withFinal.open()?.journal.save();
+  await withFinal.close();
+  const smallCacheBytes = CACHED_SHARE * statSync(join(directory, REPLICA_FILES.state)).size;
+  const workload: Workload = { batches, rulesAddresses: poster.rulesAddresses, smallCacheBytes };
+  writeFileSync(join(directory, WORKLOAD_FILE), serialize(workload));
+  console.log(`prepared ${batches.length} batches`);
+  return batches;
 }
 
 /**
- * Measures a follower's time for the slowest segment of each transaction type, in milliseconds. The follower has a
- * million accounts and also maintains the final state, as a validator does by default.
+ * Runs the follower in a process of its own, so that the poster's data does not burden its garbage collector. It is
+ * bundled, as a relayer is.
+ */
+function timesIn(directory: string): Times {
+  const outdir = resolve(__dirname, "../../../dist/bench");
+  const entryPoints = {
+    hostileFollower: require.resolve("./hostileFollower"),
+    signatureThread: require.resolve("../../../relayer/layer2/signatures/signatureThread"),
+    checkpointThread: require.resolve("../../../relayer/layer2/replica/checkpointThread"),
+  };
+  buildSync({ entryPoints, outdir, bundle: true, platform: "node", external: [...NATIVE_PACKAGES], logLevel: "error" });
+  const args = [join(outdir, "hostileFollower.js"), directory];
+  const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+  return JSON.parse(output) as Times;
+}
+
+/**
+ * Measures a follower's mean elapsed time for the slowest segment of each load, in microseconds, and the work that this
+ * segment is charged for. The follower has a million accounts and also maintains the final state, as a validator does by
+ * default. The times include the largest share that it spends on saving the state.
  *
- * Each time is scaled up to a segment that uses its whole meter, so the largest one also bounds every mix of types. It
- * includes the largest share of time that a follower spends on saving its state.
+ * For `worstSegments`, its cache holds the whole state. For `uncachedSegments`, it holds a tenth.
  */
 export async function worstSegments(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "worst-segments-"));
-  const times = await measure(directory).finally(() => rmSync(directory, { recursive: true, force: true }));
-  const { length } = TRANSACTION_KINDS;
-  const byKind = TRANSACTION_KINDS.map((kind, place) => {
-    const own = times.filter((_, batch) => batch >= length && batch % length === place);
-    const scale = (SEGMENT_METER / (fill(kind).length * METER[kind])) * (1 + 1 / SHARE_OF_SAVING);
-    return [kind, Number(((scale * percentile(own, 50)) / SEGMENTS_IN_BATCH).toPrecision(3))] as const;
-  });
-  return { worstSegmentMs: Object.fromEntries(byKind), followerSegmentMs: Math.max(...byKind.map(([, ms]) => ms)) };
+  try {
+    const [, ...batches] = await prepare(directory);
+    const { cached, uncached } = timesIn(directory);
+    const byLoad = ([, ...times]: readonly number[]) => {
+      const segments = LOADS.map((load, i) => {
+        const micros = (1_000 * (times[i] as number) * (1 + 1 / SHARE_OF_SAVING)) / SEGMENTS_IN_BATCH;
+        const work = (batches[i] as HostileBatch).work / SEGMENTS_IN_BATCH;
+        return [nameOf(load), { micros: Math.round(micros), work: Math.round(work) }] as const;
+      });
+      return Object.fromEntries(segments);
+    };
+    return { worstSegments: byLoad(cached), uncachedSegments: byLoad(uncached) };
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
 }

@@ -5,5 +5,3 @@ export const MOVE_MS = 5_000;
 export const GAME_SECONDS = (CELLS.length * MOVE_MS) / 1_000;
 /** The transactions of a game: its moves, and one each to open, join and settle the table. */
 export const GAME_TRANSACTIONS = CELLS.length + 3;
-/** The calls to the rules in a game. Every transaction makes one, except for the one that opens the table. */
-export const GAME_CALLS = GAME_TRANSACTIONS - 1;
