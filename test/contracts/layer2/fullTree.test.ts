@@ -8,6 +8,7 @@ import {
   encodeL1QueueEntry,
   type L1QueueEntry,
 } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import { FORBIDDEN, HEAVIEST_ENTRY_WORK, HEAVIEST_MOVE_WORK } from "../../../protocol/layer2/batches/work";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
@@ -44,12 +45,19 @@ async function deployHeavyRules() {
   const verifier = await deployVerifier();
 
   /** Results in Solidity, which must reach the same state as TypeScript. */
-  const resultsOf = async ({ before, context, body, witness, after }: Omit<HeavySegment, "meter" | "result">) => {
+  const resultsOf = async ({
+    before,
+    context,
+    body,
+    witness,
+    after,
+  }: Pick<HeavySegment, "before" | "context" | "body" | "witness" | "after">) => {
     const [state, results] = await verifier.execute(...verifierCall(before, context, body, witness));
-    expect([state.root, Number(state.nextLeaf), state.queue]).to.deep.equal([
+    expect([state.root, Number(state.nextLeaf), state.queue, state.work]).to.deep.equal([
       hexlify(after.root),
       after.nextLeaf,
       after.queue,
+      after.work,
     ]);
     return results.map(Number);
   };
@@ -152,5 +160,45 @@ describe("a tree that is full", () => {
     const whole = transferOfTen(10n);
     expect(whole.results).to.deep.equal([RESULT.Applied]);
     expect(await resultsOf(whole)).to.deep.equal([RESULT.Applied]);
+  });
+});
+
+describe("the bounds on work, in a tree that is full", () => {
+  /** The work of a segment without its calls to rules. */
+  const workOf = ({ after, granted }: HeavySegment): number => Number(after.work & ~FORBIDDEN) - granted;
+
+  it("counts at most HEAVIEST_ENTRY_WORK for the heaviest entry of each kind [WORK-1]", async () => {
+    const { resultsOf } = await loadFixture(deployHeavyRules);
+    const forced = TRANSACTION_KINDS.map((kind): Part => `Forced${kind}`);
+    for (const part of [...PLAIN_ENTRIES, ...forced, "Malformed" as const]) {
+      const segment = heavySegment([part]);
+      expect(await resultsOf(segment), part).to.deep.equal([part === "Malformed" ? RESULT.Malformed : RESULT.Applied]);
+      expect(workOf(segment), part).to.be.at.most(HEAVIEST_ENTRY_WORK);
+    }
+  });
+
+  it("counts at most HEAVIEST_ENTRY_WORK if a failed start, a timeout or a settlement pays eight seats", () => {
+    // Each changes the session and pays eight balances. A settlement also changes the game. A join also changes its
+    // account, but its own balance only gets back what it has just paid.
+    const cases = [
+      ["ForcedSessionJoin", 9],
+      ["ForcedSessionTimeout", 9],
+      ["ForcedSessionSettle", 10],
+    ] as const;
+    for (const [part, changed] of cases) {
+      const segment = heavySegment([part]);
+      expect(segment.changed, part).to.equal(changed);
+      expect(workOf(segment), part).to.be.at.most(HEAVIEST_ENTRY_WORK);
+    }
+  });
+
+  it("counts at most HEAVIEST_MOVE_WORK for each move at the largest table with the longest state", async () => {
+    const { resultsOf } = await loadFixture(deployHeavyRules);
+    for (const moves of [1, 2]) {
+      const segment = heavySegment(Array<Part>(moves).fill("SessionMove"));
+      expect(await resultsOf(segment)).to.deep.equal(Array(moves).fill(RESULT.Applied));
+      expect(segment.changed).to.equal(moves);
+      expect(workOf(segment)).to.be.at.most(moves * HEAVIEST_MOVE_WORK);
+    }
   });
 });

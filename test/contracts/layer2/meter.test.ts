@@ -43,10 +43,11 @@ async function deployHeavyRules() {
     const call = verifierCall(segment.before, segment.context, segment.body, segment.witness);
     const [after, results] = await verifier.execute(...call);
     expect(results.map(Number)).to.deep.equal([...segment.result.entries, ...segment.result.transactions]);
-    expect([after.root, Number(after.nextLeaf), after.queue]).to.deep.equal([
+    expect([after.root, Number(after.nextLeaf), after.queue, after.work]).to.deep.equal([
       hexlify(segment.after.root),
       segment.after.nextLeaf,
       segment.after.queue,
+      segment.after.work,
     ]);
     return verifier.interface.encodeFunctionData("execute", call);
   };

@@ -14,6 +14,7 @@ import {
   TRANSACTIONS,
   TransactionDigests,
   encodeSigned,
+  limitedTo,
   placedAt,
   type Transaction,
   type TransactionKind,
@@ -52,6 +53,10 @@ export interface HeavySegment {
   readonly result: SegmentResult;
   /** Charged meter. */
   readonly meter: number;
+  /** The sum of the gas limits of all calls to rules. */
+  readonly granted: number;
+  /** The number of leaves that the segment changes. */
+  readonly changed: number;
 }
 
 /** Possible content of a segment: a transaction, or an entry of the queue, forced or not. */
@@ -354,6 +359,7 @@ export function meterOfPart(part: Part): number {
 
 /**
  * A segment of these parts, each the heaviest of its kind, over different leaves of a full tree. Entries come first.
+ * Each posted transaction has a gas limit, which adds bytes to the proof and leaves the rules all of their gas.
  * @param free Number of unused indices; by default more than needed.
  * @param long Fields that name a running session instead of their own leaf; `at` does so for a `SessionOpen`.
  */
@@ -371,7 +377,7 @@ export function heavySegment(
   const entries = parts.flatMap((part) => (isTransaction(part) ? [] : [maker.entry(part)]));
   const transactions = parts.flatMap((part) => (isTransaction(part) ? [maker.signed(part)] : []));
   const placed = transactions.map((signed) => (long.includes("at") ? placedAt(maker.longLeaf(), signed) : signed));
-  const body = Uint8Array.from([entries.length, ...placed.flatMap((signed) => [...signed])]);
+  const body = Uint8Array.from([entries.length, ...placed.flatMap((signed) => [...limitedTo(CALL_GAS, signed)])]);
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });
@@ -380,8 +386,12 @@ export function heavySegment(
     decodeL1QueueEntry(entries[Number(number - queue)] as Uint8Array) as L1QueueEntry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
   let step = steps.next();
-  while (step.done !== true) step = steps.next(resultOf(step.value));
-  const { indices, leaves, siblings, before, after } = tree.proof();
+  let granted = 0;
+  while (step.done !== true) {
+    granted += step.value.callGas;
+    step = steps.next(resultOf(step.value));
+  }
+  const { indices, leaves, siblings, changed, before, after } = tree.proof();
   return {
     before: { root: before, nextLeaf, queue, work },
     after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, work: tree.work },
@@ -390,6 +400,8 @@ export function heavySegment(
     witness: { indices, leaves, siblings, entries },
     result: step.value,
     meter: parts.reduce((sum, part) => sum + meterOfPart(part), 0),
+    granted,
+    changed,
   };
 }
 
