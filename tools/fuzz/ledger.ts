@@ -11,6 +11,7 @@ import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { PLAYERS, SegmentGenerator, type GeneratedSegment } from "../../test/support/layer2/segmentGenerator";
 import { bodyOf } from "../../test/support/layer2/segmentBody";
+import { traceSegment } from "../../test/support/layer2/tracedSegment";
 import { Twins } from "../../test/support/layer2/twins";
 import { Random } from "../../test/support/random";
 import { DOMAIN } from "../../test/support/layer2/ledger";
@@ -19,11 +20,11 @@ import { readArguments } from "../arguments";
 
 /**
  * Differential fuzzer for the L2 ledger. It executes generated segments in both the Solidity and the TypeScript
- * implementation, and compares their state, results and metering.
+ * implementation, and compares their state, results and work counter.
  *
  * `--transactions` sets the number of transactions and L1 queue entries (default 100,000). Each generated ledger uses
  * the next seed, starting from `--seed`. The first difference stops the run and prints a minimized segment that still
- * reproduces it. The run also fails if some transaction kind or variant was never applied.
+ * reproduces it. The run also fails if some transaction kind was never applied, or some variant never occurred.
  */
 const { transactions: TRANSACTIONS, seed: FIRST_SEED } = readArguments({ transactions: 100_000, seed: 1 }).options;
 /** Number of segments per ledger. It is small enough that most of the leaves that transactions refer to exist. */
@@ -69,14 +70,14 @@ async function smallest(
 
 /**
  * Prints how often each result and variant occurred, and sets a failing exit code if some transaction kind or variant
- * was never applied.
+ * never occurred.
  */
-function report(results: ReadonlyMap<number, number>, applied: ReadonlyMap<string, number>): void {
+function report(results: ReadonlyMap<number, number>, variants: ReadonlyMap<string, number>): void {
   for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
-  for (const name of VARIANT_NAMES) console.log(`applied, ${name}: ${applied.get(name) ?? 0}`);
-  const missing = VARIANT_NAMES.filter((name) => !applied.has(name));
+  for (const name of VARIANT_NAMES) console.log(`variant, ${name}: ${variants.get(name) ?? 0}`);
+  const missing = VARIANT_NAMES.filter((name) => !variants.has(name));
   if (missing.length === 0) return;
-  console.error(`never applied: ${missing.join(", ")}. Run more transactions, or improve the generator.`);
+  console.error(`never occurred: ${missing.join(", ")}. Run more transactions, or improve the generator.`);
   process.exitCode = 1;
 }
 
@@ -94,7 +95,7 @@ async function main(): Promise<void> {
     getBytes(keys[player]!.sign(hexlify(common.digests.digest(transaction, leafContext, signerAccount))) as string);
 
   const results = new Map<number, number>();
-  const applied = new Map<string, number>();
+  const variants = new Map<string, number>();
   let executed = 0;
   let shown = performance.now();
   let seed = FIRST_SEED;
@@ -102,9 +103,11 @@ async function main(): Promise<void> {
   console.log(`from seed ${FIRST_SEED}`);
   for (; executed < TRANSACTIONS; seed++) {
     const ledger = new Ledger(crypto);
-    const generator = new SegmentGenerator(new Random(seed), ledger, twins.games, sign);
+    const generator = new SegmentGenerator(new Random(seed), ledger, twins.games, sign, (draft) =>
+      traceSegment(ledger, draft, common, twins.rules),
+    );
     for (let number = 0; number < SEGMENTS_PER_LEDGER && executed < TRANSACTIONS; number++) {
-      const segment = generator.next();
+      const segment = await generator.next();
       const compared = await twins.execute(ledger, segment, common);
       if (compared.difference !== undefined) {
         ledger.revert(compared.undo);
@@ -117,7 +120,7 @@ async function main(): Promise<void> {
         return;
       }
       for (const result of compared.results) results.set(result, (results.get(result) ?? 0) + 1);
-      for (const name of compared.applied) applied.set(name, (applied.get(name) ?? 0) + 1);
+      for (const name of compared.variants) variants.set(name, (variants.get(name) ?? 0) + 1);
       executed += compared.results.length;
       if (performance.now() - shown > PROGRESS_MS) {
         shown = performance.now();
@@ -126,7 +129,7 @@ async function main(): Promise<void> {
     }
   }
   show();
-  report(results, applied);
+  report(results, variants);
 }
 
 main().catch((error: unknown) => {

@@ -4,32 +4,53 @@ import { getBytes, hexlify } from "ethers";
 import {
   decodeL1QueueEntry,
   encodeL1QueueEntry,
+  forcedBytes,
   type L1QueueEntry,
 } from "../../protocol/layer2/transactions/l1QueueEntries";
 import { FREE_SEAT, encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../protocol/layer2/ledger/ledger";
-import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/rulesCall";
+import { NO_HALT } from "../../protocol/layer2/transition/gameClock";
 import {
+  LIMIT_STEP,
   TRANSACTIONS,
+  encodeSigned,
   encodeTransaction,
+  limitedTo,
+  placedAt,
   type LeafContext,
   type Transaction,
   type TransactionKind,
 } from "../../protocol/layer2/transactions/transactions";
+import { signingOf } from "../../protocol/layer2/transactions/signing";
 import { LedgerTree } from "../../protocol/layer2/ledger/tree";
 import { RulesBookExecutor } from "../../sdk/rules/rulesExecutor";
-import { runSegment } from "../../relayer/layer2/replica/segmentRun";
 import { SdkError } from "../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
-import { DOMAIN, crypto, digests, player, signInContext } from "../../test/support/layer2/ledger";
-import { PLAYERS, SegmentGenerator, scriptedGame } from "../../test/support/layer2/segmentGenerator";
-import { bodyOf } from "../../test/support/layer2/segmentBody";
+import {
+  DOMAIN,
+  NEVER,
+  OPEN_TABLE,
+  TIME,
+  crypto,
+  digests,
+  player,
+  sign,
+  signInContext,
+} from "../../test/support/layer2/ledger";
+import {
+  PLAYERS,
+  SegmentGenerator,
+  scriptedGame,
+  type GeneratedSegment,
+} from "../../test/support/layer2/segmentGenerator";
+import { lowestLimit, traceSegment } from "../../test/support/layer2/tracedSegment";
 import { Random } from "../../test/support/random";
 
 /**
  * Writes the test vectors in `test/vectors/ledger`: L2 transactions, leaves, trees, L1 queue entries and segments, as
  * the TypeScript implementation encodes them. The tests of both the TypeScript and the Solidity implementation read
- * them. After changing a format, run `npm run snapshot -- vectors` and review the diff.
+ * them. After changing a format or a constant of the work counter, run `npm run snapshot -- vectors` and review the
+ * diff.
  */
 const FOLDER = resolve(__dirname, "../../test/vectors/ledger");
 const RULES = getBytes("0x00000000000000000000000000000000000a11ce");
@@ -179,20 +200,48 @@ function trees(): readonly unknown[] {
   });
 }
 
-/**
- * Generates consecutive segments of one ledger, together with the results that the game rules returned while executing
- * them.
- */
-async function segments(): Promise<unknown> {
+/** Returns the code of the scripted rules, and an executor that has it at the address `RULES`. */
+async function scriptedRules(): Promise<{ readonly code: string; readonly book: RulesBookExecutor }> {
   const path = resolve(__dirname, "../../artifacts/contracts/mocks/ScriptedGameMock.sol/ScriptedGameMock.json");
   const { deployedBytecode } = JSON.parse(readFileSync(path, "utf8")) as { deployedBytecode: string };
-  const [evm, code] = [await createRulesEvm(), getBytes(deployedBytecode)];
+  const evm = await createRulesEvm();
+  const code = getBytes(deployedBytecode);
   const book = new RulesBookExecutor({
     rulesAt: async (address, callGas) => {
       if (address !== hexlify(RULES)) throw new SdkError("RULES_MISSING", { context: { address } });
       return new EvmRules(evm, code, callGas);
     },
   });
+  return { code: deployedBytecode, book };
+}
+
+/** Executes and commits a segment. Its vector includes the results that the game rules returned. */
+async function vectorOf(ledger: Ledger, segment: GeneratedSegment, book: RulesBookExecutor) {
+  const run = await traceSegment(ledger, segment, { digests, crypto }, book);
+  const { root, nextLeaf, queue, work } = ledger.state();
+  const { time, queueTime, queueTo, movesHalt } = run.context;
+  const witness = ledger.witness();
+  ledger.commit(run.queue);
+  return {
+    before: { root, nextLeaf, queue, work },
+    context: { time, queueTime, queueTo, movesHalt },
+    body: run.body,
+    witness: {
+      indices: witness.leaves.map(({ index }) => index),
+      leaves: witness.leaves.map(({ bytes }) => bytes),
+      siblings: witness.siblings,
+      entries: run.read,
+    },
+    answers: run.steps.flatMap(({ calls }) => calls.map(({ answer }) => answer ?? null)),
+    results: [...run.entries, ...run.transactions],
+    after: ledger.state(),
+  };
+}
+
+type SegmentVector = Awaited<ReturnType<typeof vectorOf>>;
+
+/** Generates consecutive segments of one ledger. Each starts with the forbidden bit cleared, or now and then set. */
+async function segments(book: RulesBookExecutor): Promise<readonly SegmentVector[]> {
   const ledger = new Ledger(crypto);
   const generator = new SegmentGenerator(
     new Random(11),
@@ -200,44 +249,67 @@ async function segments(): Promise<unknown> {
     [scriptedGame(RULES)],
     (number, transaction, leafContext, signerAccount) =>
       signInContext(PLAYERS[number]!.key, transaction, leafContext, signerAccount),
+    (draft) => traceSegment(ledger, draft, { digests, crypto }, book),
   );
+  const vectors: SegmentVector[] = [];
+  for (let number = 0; number < SEGMENTS; number++) vectors.push(await vectorOf(ledger, await generator.next(), book));
+  return vectors;
+}
+
+/** Returns named, consecutive segments of one ledger that show the work counter, gas limits and the forbidden bit. */
+async function workSegments(book: RulesBookExecutor): Promise<readonly unknown[]> {
+  const ledger = new Ledger(crypto);
+  const { address: owner, key } = player(0);
+  const callGas = 100_000;
+  const empty = { wanted: 0, entries: [], parts: [], time: TIME, queueTime: TIME, movesHalt: NO_HALT, leftBehind: 0 };
   const vectors: unknown[] = [];
-  for (let number = 0; number < SEGMENTS; number++) {
-    const segment = generator.next();
-    ledger.discard();
-    const answers: unknown[] = [];
-    const asked = {
-      execute: async (call: RulesCall): Promise<RulesResult> => {
-        const result = await book.execute(call);
-        answers.push(result ?? null);
-        return result;
-      },
-    };
-    const { root, nextLeaf, queue, work } = ledger.state();
-    const { entries, time, queueTime, movesHalt } = segment;
-    const context = { time, queueTime, queueTo: queue + BigInt(entries.length - segment.leftBehind), movesHalt };
-    const body = bodyOf(segment);
-    const entryAt = (at: bigint): Uint8Array => entries[Number(at - queue)] as Uint8Array;
-    const run = await runSegment(ledger, body, entryAt, { ...context, digests, crypto }, asked);
-    const witness = ledger.witness();
-    ledger.commit(run.queue);
-    const after = ledger.state();
-    vectors.push({
-      before: { root, nextLeaf, queue, work },
-      context,
-      body,
-      witness: {
-        indices: witness.leaves.map(({ index }) => index),
-        leaves: witness.leaves.map(({ bytes }) => bytes),
-        siblings: witness.siblings,
-        entries: run.read,
-      },
-      answers,
-      results: [...run.entries, ...run.transactions],
-      after: { root: after.root, nextLeaf: after.nextLeaf, queue: after.queue, work: after.work, hash: after.hash },
-    });
-  }
-  return { rules: { address: RULES, code: deployedBytecode }, segments: vectors };
+  const add = async (name: string, segment: Partial<GeneratedSegment>): Promise<void> => {
+    const wanted = segment.entries?.length ?? 0;
+    vectors.push({ name, ...(await vectorOf(ledger, { ...empty, wanted, ...segment }, book)) });
+  };
+  const post = (name: string, part: Uint8Array): Promise<void> => add(name, { parts: [part] });
+  const force = (name: string, body: Uint8Array): Promise<void> =>
+    add(name, { entries: [encodeL1QueueEntry({ kind: "Forced", queuedAt: TIME, sender: owner, body })] });
+  const signed = (transaction: Transaction): Uint8Array => {
+    const nonce = signingOf({ leaf: (index) => ledger.committedLeaf(index) }, transaction)?.nonce ?? 0n;
+    return encodeSigned({ transaction, signature: sign(key, transaction, nonce, ledger) });
+  };
+  /** Returns a transaction with the lowest gas limit that is enough for it, changed by some steps. */
+  const tight = async (transaction: Transaction, steps = 0): Promise<Uint8Array> => {
+    const part = signed(transaction);
+    const run = await traceSegment(ledger, { ...empty, parts: [part] }, { digests, crypto }, book);
+    return limitedTo(lowestLimit(run.steps.flatMap(({ calls }) => calls)) + steps * LIMIT_STEP, part);
+  };
+
+  const deposit = encodeL1QueueEntry({ kind: "Deposit", queuedAt: TIME, to: owner, balance: 0, asset: 0, amount: 99n });
+  const terms = { gameId: 1n, rules: RULES, asset: 0, rakeBps: 500, callGas };
+  const listing = encodeL1QueueEntry({ kind: "ListGame", queuedAt: TIME, ...terms });
+  const table = { stake: 10n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+  const open: Transaction = { kind: "SessionOpen", balance: 2, game: 5, ...table, ...OPEN_TABLE };
+  const joining: Transaction = { kind: "SessionJoin", session: 6, balance: 4, item: 0, validUntil: NEVER };
+  const move: Transaction = { kind: "SessionMove", session: 6, player: 0, move: new Uint8Array(40) };
+  const transfer: Transaction = { kind: "Transfer", from: 2, to: 4, amount: 1n };
+  const overdraft: Transaction = { ...transfer, amount: 1_000n };
+
+  await add("an empty segment adds no work", {});
+  await add("entries add their work and that of their new leaves", { entries: [deposit, deposit, listing] });
+  await post("a limit does not affect a transaction without calls", limitedTo(LIMIT_STEP, signed(open)));
+  await post("a limit that is too low for a start makes the state forbidden", await tight(joining, -1));
+  await post("a limit behind a leaf index ends the segment", placedAt(6, limitedTo(callGas, signed(open))));
+  await post("a limit may precede a leaf index", limitedTo(callGas, placedAt(6, signed(open))));
+  await post("a limit that is just enough starts the game", await tight(joining));
+  await post("a call without a limit adds the game's callGas", signed(move));
+  await post("a limit above callGas adds callGas", limitedTo(2 * callGas, signed(move)));
+  await post("a lower limit adds itself", await tight(move));
+  await post("a limit that is too low for a move makes the state forbidden", await tight(move, -1));
+  await post("a limit of zero ends the segment", limitedTo(0, signed(move)));
+  await post("a second limit ends the segment", limitedTo(callGas, limitedTo(callGas, signed(move))));
+  await post("a truncated limit ends the segment", limitedTo(callGas, signed(move)).subarray(0, 2));
+  await force("a forced transaction with a limit is malformed", limitedTo(callGas, signed(move)));
+  await force("a rejected forced transaction does not make the state forbidden", signed(overdraft));
+  await post("a rejected posted transaction makes the state forbidden", signed(overdraft));
+  await add("a forbidden state stays forbidden", { parts: [signed(transfer)], startsForbidden: true });
+  return vectors;
 }
 
 /**
@@ -257,16 +329,29 @@ function entries(made: readonly Uint8Array[]): readonly unknown[] {
   return all.filter((_, at) => forms.slice(0, at).filter((form) => form === forms[at]).length < 2);
 }
 
+/** Returns the forms of entry that are so rare that the generated segments may not contain them. */
+function rareEntries(): readonly Uint8Array[] {
+  const transfer: Transaction = { kind: "Transfer", from: 2, to: 4, amount: 1n };
+  const forced = (body: Uint8Array): Uint8Array =>
+    encodeL1QueueEntry({ kind: "Forced", queuedAt: TIME, sender: player(0).address, body });
+  return [
+    encodeL1QueueEntry({ kind: "CloseGame", queuedAt: TIME, game: 18, gameId: 3n }),
+    encodeL1QueueEntry({ kind: "ReopenGame", queuedAt: TIME, game: 18, gameId: 3n }),
+    forced(forcedBytes(transfer)),
+    forced(forcedBytes(transfer, 5n)),
+  ];
+}
+
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
   write("transactions", { domain: DOMAIN, transactions: transactions() });
   write("leaves", leaves());
   write("trees", trees());
-  const made = (await segments()) as { readonly segments: readonly { witness: { entries: readonly Uint8Array[] } }[] };
-  write("segments", made);
-  // Reopening a game is so rare that the generated segments may not contain it.
-  const reopening = encodeL1QueueEntry({ kind: "ReopenGame", queuedAt: 1_800_000_000n, game: 18, gameId: 3n });
-  write("entries", entries([...made.segments.flatMap(({ witness }) => witness.entries), reopening]));
+  const { code, book } = await scriptedRules();
+  const made = await segments(book);
+  write("segments", { rules: { address: RULES, code }, segments: made });
+  write("work", await workSegments(book));
+  write("entries", entries([...made.flatMap(({ witness }) => witness.entries), ...rareEntries()]));
 }
 
 main().catch((error: unknown) => {

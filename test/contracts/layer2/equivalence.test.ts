@@ -7,6 +7,8 @@ import { encodeTransaction } from "../../../protocol/layer2/transactions/transac
 import { TIME, crypto, digests, signInContext } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
 import { PLAYERS, SegmentGenerator } from "../../support/layer2/segmentGenerator";
+import { traceSegment } from "../../support/layer2/tracedSegment";
+import { WORK_VARIANT_NAMES } from "../../support/layer2/variants";
 import { Twins } from "../../support/layer2/twins";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
 
@@ -14,9 +16,10 @@ const SEEDS = [7, 11, 13];
 const SEGMENTS = 40;
 
 describe("the ledger in Solidity and in TypeScript", () => {
-  it("executes what is generated to the same state, with the same results [ROLLUP-2]", async () => {
+  it("executes what is generated to the same state, with the same results [ROLLUP-2] [WORK-1]", async () => {
     const twins = await loadFixture(Twins.deploy);
     const seen = new Map<number, number>();
+    const reachedVariants = new Set<string>();
     let count = 0;
     for (const seed of SEEDS) {
       const ledger = new Ledger(crypto);
@@ -26,11 +29,14 @@ describe("the ledger in Solidity and in TypeScript", () => {
         twins.games,
         (number, transaction, leafContext, signerAccount) =>
           signInContext(PLAYERS[number]!.key, transaction, leafContext, signerAccount),
+        (draft) => traceSegment(ledger, draft, { digests, crypto }, twins.rules),
       );
       for (let number = 0; number < SEGMENTS; number++) {
-        const { results, difference } = await twins.execute(ledger, generator.next(), { digests, crypto });
+        const segment = await generator.next();
+        const { results, variants, difference } = await twins.execute(ledger, segment, { digests, crypto });
         expect(difference, `seed ${seed}, segment ${number}`).to.equal(undefined);
         for (const result of results) seen.set(result, (seen.get(result) ?? 0) + 1);
+        for (const name of variants) reachedVariants.add(name);
         count += results.length;
       }
     }
@@ -38,6 +44,7 @@ describe("the ledger in Solidity and in TypeScript", () => {
     const { TreeFull: _, ...reached } = RESULT;
     expect([...seen.keys()].sort((a, b) => a - b)).to.deep.equal(Object.values(reached).sort((a, b) => a - b));
     expect(seen.get(RESULT.Applied)).to.be.greaterThan(count / 5);
+    expect(WORK_VARIANT_NAMES.filter((name) => !reachedVariants.has(name))).to.deep.equal([]);
   });
 
   // Found by `npm run fuzz -- ledger`: TypeScript accepted the zero address as the owner.

@@ -9,6 +9,7 @@ import {
   segmentVectors,
   transactionVectors,
   treeVectors,
+  workVectors,
 } from "../../support/layer2/vectors";
 import { deployVerifier } from "../../support/layer2/verifierCall";
 
@@ -129,16 +130,18 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("executes each segment to its state and results [ROLLUP-2]", async () => {
+  it("executes each segment to its state and results [ROLLUP-2] [WORK-1]", async () => {
     const { verifier } = await loadFixture(deployFormats);
     const separator = TypedDataEncoder.hashDomain(transactionVectors().domain);
-    for (const [number, { before, context, body, witness, results, after }] of segmentVectors().segments.entries()) {
+    const segments = [...segmentVectors().segments, ...workVectors()];
+    for (const [number, { before, context, body, witness, results, after }] of segments.entries()) {
       const [state, found] = await verifier.execute(before, { ...context, separator }, body, witness);
       expect(found.map(Number), `segment ${number}`).to.deep.equal(results);
-      expect([state.root, Number(state.nextLeaf), state.queue.toString()]).to.deep.equal([
+      expect([state.root, Number(state.nextLeaf), state.queue.toString(), state.work.toString()]).to.deep.equal([
         after.root,
         after.nextLeaf,
         after.queue,
+        after.work,
       ]);
       const packed = ethers.solidityPacked(["bytes32", "uint32", "uint64", "uint64"], [...state]);
       expect(hexlify(keccak256(packed))).to.equal(after.hash);

@@ -5,6 +5,7 @@ import { decodeLeaf, encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
+import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
 import {
   TRANSACTIONS,
   encodeTransaction,
@@ -19,9 +20,10 @@ import {
   segmentVectors,
   transactionVectors,
   treeVectors,
+  workVectors,
   type SegmentVector,
 } from "../../support/layer2/vectors";
-import { contextOf, crypto, digests } from "../../support/layer2/ledger";
+import { contextOf, crypto, digests, setForbidden } from "../../support/layer2/ledger";
 
 /** A value in the format of the vectors. */
 function readable(value: unknown): unknown {
@@ -43,6 +45,39 @@ function resultOf(result: SegmentVector["answers"][number] | undefined): RulesRe
 function valueOf(wire: Wire, value: string | number): Value<Wire> {
   if (typeof value === "number") return value;
   return wire === "address" || wire === "bytes8" ? getBytes(value) : BigInt(value);
+}
+
+/** Executes consecutive segments on a new ledger. Each vector says whether it starts from a forbidden state. */
+function expectSegments(segments: readonly SegmentVector[]): void {
+  const ledger = new Ledger(crypto);
+  for (const [number, vector] of segments.entries()) {
+    const { before, context, body, witness, answers, results, after } = vector;
+    const from = ledger.queue;
+    setForbidden(ledger, BigInt(before.work) >= FORBIDDEN);
+    expect(readable(ledger.state()), `segment ${number}`).to.include(before);
+    const entries = witness.entries.map((entry) => decodeL1QueueEntry(getBytes(entry)) as L1QueueEntry);
+    const { time, queueTime, queueTo, movesHalt } = context;
+    const steps = executeSegment(
+      ledger,
+      getBytes(body),
+      from,
+      (at) => entries[Number(at - from)] as L1QueueEntry,
+      contextOf({
+        time: BigInt(time),
+        queueTime: BigInt(queueTime),
+        queueTo: BigInt(queueTo),
+        movesHalt: { from: BigInt(movesHalt.from), to: BigInt(movesHalt.to), before: BigInt(movesHalt.before) },
+      }),
+    );
+    let step = steps.next();
+    for (let call = 0; step.done !== true; call++) step = steps.next(resultOf(answers[call]));
+    const { leaves, siblings } = ledger.witness();
+    expect(leaves.map(({ index }) => index)).to.deep.equal(witness.indices);
+    expect(readable(siblings)).to.deep.equal(witness.siblings);
+    ledger.commit(step.value.queue);
+    expect([...step.value.entries, ...step.value.transactions], `segment ${number}`).to.deep.equal(results);
+    expect(readable(ledger.state())).to.deep.equal(after);
+  }
 }
 
 describe("the ledger's vectors in TypeScript", () => {
@@ -90,33 +125,10 @@ describe("the ledger's vectors in TypeScript", () => {
   });
 
   it("executes each segment to its state, results and witness", () => {
-    const ledger = new Ledger(crypto);
-    for (const [number, vector] of segmentVectors().segments.entries()) {
-      const { before, context, body, witness, answers, results, after } = vector;
-      const from = ledger.queue;
-      expect(hexlify(ledger.state().root), `segment ${number}`).to.equal(before.root);
-      const entries = witness.entries.map((entry) => decodeL1QueueEntry(getBytes(entry)) as L1QueueEntry);
-      const { time, queueTime, queueTo, movesHalt } = context;
-      const steps = executeSegment(
-        ledger,
-        getBytes(body),
-        from,
-        (at) => entries[Number(at - from)] as L1QueueEntry,
-        contextOf({
-          time: BigInt(time),
-          queueTime: BigInt(queueTime),
-          queueTo: BigInt(queueTo),
-          movesHalt: { from: BigInt(movesHalt.from), to: BigInt(movesHalt.to), before: BigInt(movesHalt.before) },
-        }),
-      );
-      let step = steps.next();
-      for (let call = 0; step.done !== true; call++) step = steps.next(resultOf(answers[call]));
-      const { leaves, siblings } = ledger.witness();
-      expect(leaves.map(({ index }) => index)).to.deep.equal(witness.indices);
-      expect(readable(siblings)).to.deep.equal(witness.siblings);
-      ledger.commit(step.value.queue);
-      expect([...step.value.entries, ...step.value.transactions], `segment ${number}`).to.deep.equal(results);
-      expect(readable(ledger.state())).to.deep.equal(after);
-    }
+    expectSegments(segmentVectors().segments);
+  });
+
+  it("reaches the work counter of each segment with gas limits or rejected transactions [WORK-1]", () => {
+    expectSegments(workVectors());
   });
 });

@@ -14,6 +14,7 @@ import { forcedBytes, type L1QueueEntry } from "../../../protocol/layer2/transac
 import { Ledger, type Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
+import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import {
   TRANSACTIONS,
@@ -166,6 +167,13 @@ export const TIME = 1_800_000_000n;
 
 export function contextOf(overrides: Partial<BatchContext> = {}): BatchContext {
   return { time: TIME, queueTime: TIME - 60n, queueTo: 0n, movesHalt: NO_HALT, digests, crypto, ...overrides };
+}
+
+/** Drops a ledger's uncommitted changes, and sets or clears the forbidden bit of its work counter. */
+export function setForbidden(ledger: Ledger, isForbidden: boolean): void {
+  ledger.discard();
+  const { nextLeaf, queue, work } = ledger;
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, work: isForbidden ? work | FORBIDDEN : work & ~FORBIDDEN });
 }
 
 /** Executes a segment on a ledger and commits it. */

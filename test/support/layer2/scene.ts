@@ -1,6 +1,7 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes } from "ethers";
+import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
 import { NO_ADDRESS, RUNNING, type Leaf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
@@ -18,7 +19,7 @@ import { RESULT, type Result } from "../../../protocol/layer2/transition/result"
 import { scripted } from "../contracts/gamesFixture";
 import { NEVER, OPEN_TABLE, TIME, crypto, digests, forcedIn, sign } from "./ledger";
 import { PLAYERS } from "./segmentGenerator";
-import { Twins } from "./twins";
+import { Twins, type Comparison } from "./twins";
 
 /** Players by number. The first three have accounts 1, 3 and 5 with balances 2, 4 and 6; the others serve as keys. */
 export const [ALICE, BOB, CAROL, DORA, EMIL] = [0, 1, 2, 3, 4];
@@ -57,6 +58,9 @@ interface SegmentOptions {
   readonly wanted?: number;
   /** Seconds by which the batch's queue is behind its clock. */
   readonly lag?: bigint;
+  /** Leaves that the witness has although the segment does not need them. */
+  readonly surplus?: readonly number[];
+  readonly startsForbidden?: boolean;
 }
 
 export const addressOf = (who: number): Uint8Array => PLAYERS[who]!.address;
@@ -94,16 +98,21 @@ export class Scene {
 
   /** Results of the entries and transactions of a segment. Entries that are left out wait. */
   async run(parts: readonly Uint8Array[], options: SegmentOptions = {}): Promise<readonly Result[]> {
-    const { entries = [], wanted = entries.length, lag = 0n } = options;
+    return (await this.compare(parts, options)).results;
+  }
+
+  /** Like `run`, but returns everything that is known about the segment. */
+  async compare(parts: readonly Uint8Array[], options: SegmentOptions = {}): Promise<Comparison> {
+    const { entries = [], wanted = entries.length, lag = 0n, surplus = [], startsForbidden = false } = options;
     const { time, twins, ledger } = this;
     const queued = [...this.waiting, ...entries.map((entry) => encodeL1QueueEntry(entry))];
     const times = { time, queueTime: time - lag, movesHalt: this.halt };
-    const segment = { wanted, entries: queued, parts, ...times, leftBehind: 0 };
+    const segment = { wanted, entries: queued, parts, ...times, leftBehind: 0, startsForbidden };
     const from = ledger.queue;
-    const { results, difference } = await twins.execute(ledger, segment, { digests, crypto });
-    expect(difference).to.equal(undefined);
+    const compared = await twins.execute(ledger, segment, { digests, crypto }, surplus);
+    expect(compared.difference).to.equal(undefined);
     this.waiting = queued.slice(Number(ledger.queue - from));
-    return results;
+    return compared;
   }
 
   consume(...entries: readonly Queued[]): Promise<readonly Result[]> {
@@ -134,12 +143,13 @@ export class Scene {
     return { kind: "Forced", queuedAt, sender: addressOf(who), body };
   }
 
-  /** Requires the expected result of each case; a refusal must change nothing. */
+  /** Requires the expected result of each case; a refusal must change no leaf, and must make the state forbidden. */
   async expectAll(cases: readonly Case[]): Promise<void> {
     for (const [number, [transaction, expected, who]] of cases.entries()) {
       const { root } = this.ledger.state();
       const title = `case ${number}, ${transaction.kind}`;
       expect(await this.do(transaction, who), title).to.equal(expected);
+      expect(this.ledger.work >= FORBIDDEN, title).to.equal(expected !== RESULT.Applied);
       if (expected !== RESULT.Applied) expect(this.ledger.state().root, title).to.deep.equal(root);
     }
   }

@@ -7,9 +7,11 @@ import { encodeL1QueueEntry, forcedBytes } from "../../../protocol/layer2/transa
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import {
+  LIMIT_STEP,
   MAX_KEYS,
   TRANSACTIONS,
   encodeSigned,
+  limitedTo,
   placedAt,
   type LeafContext,
   type SignerAccount,
@@ -19,6 +21,7 @@ import {
 } from "../../../protocol/layer2/transactions/transactions";
 import { same } from "../../../protocol/layer2/transition/authority";
 import { NO_HALT, unixTime, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { RESULT } from "../../../protocol/layer2/transition/result";
 import { isFree } from "../../../protocol/layer2/transition/seats";
 import { MAX_EXTENSIONS, PROMPT_SECONDS } from "../../../protocol/layer2/transition/turns";
 import { floorAmount } from "../../../protocol/layer2/wireFormat";
@@ -26,6 +29,7 @@ import { SAMPLES } from "../games/gameRules";
 import type { Random } from "../random";
 import { MAX_FILL_SECONDS } from "../../../protocol/layer2/transition/transfers";
 import { NEVER, OWNERS_KINDS, TIME, forcedIn, leafContextIn, player, zeros } from "./ledger";
+import { lowestLimit, type TracedCall, type TracedSegment } from "./tracedSegment";
 
 /** Six players, each of whom can sign for its own accounts. */
 export const PLAYERS = Array.from({ length: 6 }, (_, number) => player(number));
@@ -82,7 +86,12 @@ export interface GeneratedSegment {
   readonly movesHalt: Halt;
   /** Number of available entries that the batch leaves for later. */
   readonly leftBehind: number;
+  /** Whether the forbidden bit is set before the segment. By default, it is cleared. */
+  readonly startsForbidden?: boolean;
 }
+
+/** The highest gas limit that a prefix can express. */
+const MAX_LIMIT = 0xffff * LIMIT_STEP;
 
 /** Kinds that are generated more often: sessions and sales take several steps to get anywhere. */
 const FAVOURED: readonly TransactionKind[] = [
@@ -107,10 +116,65 @@ export class SegmentGenerator {
     private readonly ledger: Ledger,
     private readonly games: readonly GeneratedGame[],
     private readonly sign: Sign,
+    /** Executes a segment on the ledger without committing it. */
+    private readonly trace: (segment: GeneratedSegment) => Promise<TracedSegment>,
   ) {}
 
   /** The next segment over the ledger's current state. */
-  next(): GeneratedSegment {
+  async next(): Promise<GeneratedSegment> {
+    const { random } = this;
+    const draft = this.draft();
+    const { steps } = await this.trace(draft);
+    this.ledger.discard();
+    const posted = steps.filter((step) => "signed" in step);
+    // One rejected transaction makes the state forbidden, which hides whether a limit does so too.
+    const keepsRejected = random.below(2) === 0;
+    const limited = draft.parts.flatMap((part, number) => {
+      const step = posted[number];
+      return keepsRejected || step?.result === RESULT.Applied ? [this.limited(part, step?.calls ?? [])] : [];
+    });
+    const parts = random.below(3) === 0 ? [...limited, this.misprefixed()] : limited;
+    return {
+      ...draft,
+      parts: random.below(10) === 0 ? this.spoilt(parts) : parts,
+      startsForbidden: random.below(12) === 0,
+    };
+  }
+
+  /** Often puts a gas limit before a transaction that makes these calls if it has none. */
+  private limited(part: Uint8Array, calls: readonly TracedCall[]): Uint8Array {
+    const { random } = this;
+    const [call] = calls;
+    if (call === undefined) {
+      return random.below(3) === 0 ? limitedTo(random.pick([LIMIT_STEP, 4_096, MAX_LIMIT]), part) : part;
+    }
+    if (random.below(4) === 0) return part;
+    const enough = lowestLimit(calls);
+    const tooLow = Math.max(LIMIT_STEP, enough - LIMIT_STEP * random.pick([1, 1, 50]));
+    const ample = enough + LIMIT_STEP * (1 + random.below(100));
+    const full = LIMIT_STEP * Math.floor(call.callGas / LIMIT_STEP);
+    return limitedTo(random.pick([tooLow, enough, ample, full, random.pick([full + LIMIT_STEP, MAX_LIMIT])]), part);
+  }
+
+  /** A transaction with a gas limit that ends the segment. */
+  private misprefixed(): Uint8Array {
+    const { random } = this;
+    switch (random.below(4)) {
+      case 0:
+        return limitedTo(0, this.part());
+      case 1:
+        return limitedTo(MAX_LIMIT, new Uint8Array()).subarray(0, 1 + random.below(3));
+      case 2:
+        return limitedTo(MAX_LIMIT, limitedTo(MAX_LIMIT, this.part()));
+      default: {
+        const open = this.signed({ kind: "SessionOpen", ...this.open() });
+        return placedAt(this.free() ?? 1, limitedTo(MAX_LIMIT, open));
+      }
+    }
+  }
+
+  /** A segment without gas limits. */
+  private draft(): GeneratedSegment {
     const { random } = this;
     this.nonces = new Map();
     const timeOut = this.lateTimeOut();
@@ -123,7 +187,7 @@ export class SegmentGenerator {
     const segment = {
       wanted: random.below(12) === 0 ? random.below(256) : entries.length,
       entries,
-      parts: random.below(10) === 0 ? this.spoilt(parts) : parts,
+      parts,
       time,
       queueTime: time - random.pick([0n, 0n, 0n, 0n, 1n, 1n, 120n, 121n]),
       movesHalt: this.nextHalt(),
@@ -308,6 +372,7 @@ export class SegmentGenerator {
     const { random } = this;
     if (random.below(10) === 0) return { sender: stranger, body: random.bytes(random.below(60)) };
     const transaction = this.transaction();
+    if (random.below(12) === 0) return { sender: stranger, body: limitedTo(MAX_LIMIT, this.signed(transaction)) };
     if (random.below(3) === 0) return { sender: stranger, body: this.signed(transaction) };
     const signing = signingOf(this.ledger, transaction);
     const nonce = (signing?.nonce ?? 0n) + random.pick([0n, 0n, -1n, 1n, 5n, 2n ** 32n]);

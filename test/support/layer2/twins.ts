@@ -1,16 +1,15 @@
 import { getBytes, hexlify, type Addressable } from "ethers";
 import { ethers, network } from "hardhat";
-import type { BatchContext } from "../../../protocol/layer2/transition/authority";
+import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
-import { runSegment } from "../../../relayer/layer2/replica/segmentRun";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";
 import { deployPureRules } from "../games/pureRules";
-import { bodyOf } from "./segmentBody";
 import { sampleGame, scriptedGame, type GeneratedGame, type GeneratedSegment } from "./segmentGenerator";
+import { traceSegment, type Cryptography, type TracedCall } from "./tracedSegment";
 import { variantsOf } from "./variants";
 import { deployVerifier, verifierCall } from "./verifierCall";
 
@@ -18,8 +17,14 @@ import { deployVerifier, verifierCall } from "./verifierCall";
 export interface Comparison {
   /** Results of each entry and transaction in TypeScript. */
   readonly results: readonly Result[];
-  /** Kinds and variants that were applied, as in `VARIANT_NAMES`. */
-  readonly applied: readonly string[];
+  /** Kinds and variants that occurred, as in `VARIANT_NAMES`. */
+  readonly variants: readonly string[];
+  /** The calls to rules in TypeScript. */
+  readonly calls: readonly TracedCall[];
+  /** The work that the segment has added to the counter, without the forbidden bit. */
+  readonly work: number;
+  /** Whether the state after the segment is forbidden. */
+  readonly isForbidden: boolean;
   /** Description of a difference between them. */
   readonly difference: string | undefined;
   /** Reverts the segment. */
@@ -36,7 +41,7 @@ export class Twins {
   private constructor(
     private readonly verifier: RollupVerifier,
     private readonly address: string,
-    private readonly responses: RulesBookExecutor,
+    readonly rules: RulesBookExecutor,
     readonly games: readonly GeneratedGame[],
   ) {}
 
@@ -67,26 +72,20 @@ export class Twins {
   async execute(
     ledger: Ledger,
     segment: GeneratedSegment,
-    common: Pick<BatchContext, "digests" | "crypto">,
+    common: Cryptography,
     surplus: readonly number[] = [],
   ): Promise<Comparison> {
-    ledger.discard();
-    const { entries, leftBehind, time, queueTime, movesHalt } = segment;
+    const run = await traceSegment(ledger, segment, common, this.rules);
+    // The segment is not committed yet, so this is the state from which it started.
     const before = ledger.state();
-    const from = ledger.queue;
-    const queueTo = from + BigInt(entries.length - leftBehind);
-    const context: BatchContext = { time, queueTime, queueTo, movesHalt, ...common };
-    const body = bodyOf(segment);
-    const entryAt = (number: bigint): Uint8Array => entries[Number(number - from)] as Uint8Array;
-    const run = await runSegment(ledger, body, entryAt, context, this.responses);
     for (const index of surplus) ledger.leaf(index);
     const { leaves, siblings } = ledger.witness();
-    const applied = variantsOf(body, run, context, (index) => ledger.committedLeaf(index));
+    const variants = variantsOf(run, ledger);
     const undo = ledger.commit(run.queue);
     const after = ledger.state();
     const results = [...run.entries, ...run.transactions];
 
-    const call = verifierCall(before, context, body, {
+    const call = verifierCall(before, run.context, run.body, {
       indices: leaves.map(({ index }) => index),
       leaves: leaves.map(({ bytes }) => bytes),
       siblings,
@@ -96,7 +95,10 @@ export class Twins {
     const found = await this.verify(call);
     return {
       results,
-      applied,
+      variants,
+      calls: run.steps.flatMap(({ calls }) => calls),
+      work: Number((after.work & ~FORBIDDEN) - (before.work & ~FORBIDDEN)),
+      isForbidden: after.work >= FORBIDDEN,
       undo,
       call,
       difference: found === expected ? undefined : `TypeScript ${expected}; Solidity ${found}`,

@@ -56,6 +56,8 @@ interface StateVector {
 }
 
 export interface SegmentVector {
+  /** What the segment shows, if it was written by hand. */
+  readonly name?: string;
   readonly before: StateVector;
   readonly context: {
     readonly time: string;
@@ -108,4 +110,9 @@ export function segmentVectors() {
     readonly rules: { readonly address: string; readonly code: string };
     readonly segments: readonly SegmentVector[];
   }>("segments");
+}
+
+/** Segments of one ledger that show the work counter, gas limits and the forbidden bit. The rules are those above. */
+export function workVectors() {
+  return read<readonly SegmentVector[]>("work");
 }
