@@ -1,10 +1,11 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/batches/work";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { deployFurnace } from "../../support/games/furnace";
 import { create, deployGames } from "../../support/contracts/gamesFixture";
 import { ChallengerRig } from "../../support/layer2/adversary";
-import { callRules, furnaceScene, settling } from "../../support/layer2/furnaceScene";
+import { callRules, forceSettlement, furnaceScene } from "../../support/layer2/furnaceScene";
 import { commit } from "../../support/layer2/rollup";
 import { Bout, deployChannels, deposit, newChannel } from "../../support/contracts/stateChannels";
 
@@ -70,9 +71,11 @@ describe("The gas that a game names for its calls", () => {
       const { address, gas } = await deployFurnace(ROUNDS);
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;
-      const posted = await layer2.run([settling(1)], missing === 0 ? { callRules } : {});
+      const before = layer2.ledger.work;
+      const posted = await layer2.run([await forceSettlement(layer2)], missing === 0 ? { callRules } : {});
       expect(posted.segments[0]?.results).to.deep.equal([missing === 0 ? RESULT.RulesRejected : RESULT.Applied]);
-      expect(posted.state.work).to.equal(2 * (gas - missing));
+      const withoutCall = ENTRY_WORK + workOfTransaction("SessionSettle") + workOfChanges(layer2.lastChanges());
+      expect(posted.state.work - before).to.equal(withoutCall + gas - missing);
       await commit(layer2.fixture, posted, 0);
       await expect(rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress())))
         .to.be.revertedWithCustomError(rollup, "BatchIsValid")

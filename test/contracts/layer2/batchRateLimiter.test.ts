@@ -3,14 +3,23 @@ import { expect } from "chai";
 import { HDNodeWallet, Mnemonic, dataLength, type ContractTransactionResponse } from "ethers";
 import { ethers } from "hardhat";
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
-import { RESULT } from "../../../protocol/layer2/transition/result";
+import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { MICROS, MILLIS, charged, isWithinRateLimit } from "../../../protocol/layer2/batches/batchRateLimiter";
 import type { Rollup } from "../../../typechain-types";
 import { deployFurnace } from "../../support/games/furnace";
 import { player, segmentOf } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
-import { RATES, SESSION, callRules, furnaceScene, settling } from "../../support/layer2/furnaceScene";
+import {
+  MOVE,
+  RATES,
+  SESSION,
+  callRules,
+  forceSettlement,
+  furnaceScene,
+  moving,
+} from "../../support/layer2/furnaceScene";
 import { expectCaught } from "../../support/layer2/lies";
 import {
   DAY,
@@ -30,8 +39,8 @@ import { scaled } from "../../support/operationCount";
 
 const TERMS = { ...PARAMS, rates: RATES };
 const PHRASE = "test test test test test test test test test test test junk";
-/** Gas that fills an hour, in a batch of one segment. */
-const HOUR_OF_GAS = 71_997_965_000n;
+/** Work that fills an hour, in a batch of one segment. */
+const HOUR_OF_WORK = 71_997_965_000n;
 const WEEK_OF_LEAVES = 1_234_285;
 /** Commitment and proof of a blob of zeros: the point at infinity. */
 const INFINITY = `0xc0${"00".repeat(47)}`;
@@ -55,10 +64,14 @@ async function idle() {
 async function claim(
   layer2: Layer2,
   now: bigint,
-  { gas = 0n, leaves = 0, entries = 0, segments = 1 },
+  { work = 0n, leaves = 0, entries = 0, segments = 1 },
 ): Promise<PostedBatch> {
   const before = layer2.latest.batch.state;
-  const counters = { gas: before.gas + gas, nextLeaf: before.nextLeaf + leaves, queue: before.queue + BigInt(entries) };
+  const counters = {
+    work: before.work + work,
+    nextLeaf: before.nextLeaf + leaves,
+    queue: before.queue + BigInt(entries),
+  };
   const { queueTime } = await claimOn(layer2, { time: now, state: { ...before, ...counters } });
   const draft = await layer2.draft(Array<Uint8Array>(segments).fill(segmentOf(0)), { time: now, queueTime });
   const undo = await takeSnapshot();
@@ -88,14 +101,14 @@ async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
 describe("The work clock", () => {
   it("saves up an hour, and then admits a second of work each second [ROLLUP-9]", async () => {
     const { rollup, layer2, now } = await idle();
-    const rejects = (at: bigint, gas: bigint) =>
-      expect(claim(layer2, at, { gas }))
+    const rejects = (at: bigint, work: bigint) =>
+      expect(claim(layer2, at, { work }))
         .to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded")
         .withArgs(at * MICROS + 1n, at * MICROS);
-    await rejects(now, HOUR_OF_GAS + 20n);
-    await claim(layer2, now, { gas: HOUR_OF_GAS });
+    await rejects(now, HOUR_OF_WORK + 20n);
+    await claim(layer2, now, { work: HOUR_OF_WORK });
     await rejects(now + 1n, 17_965_020n);
-    await claim(layer2, now + 2n, { gas: 37_965_000n });
+    await claim(layer2, now + 2n, { work: 37_965_000n });
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now + 2n) * MICROS);
   });
 
@@ -107,14 +120,14 @@ describe("The work clock", () => {
 
   it("refuses counters that fall, or that are at their ends", async () => {
     const { rollup, layer2, now } = await idle();
-    await claim(layer2, now, { gas: 5n, leaves: 2 });
-    await expect(claim(layer2, now + 1n, { gas: -1n }))
+    await claim(layer2, now, { work: 5n, leaves: 2 });
+    await expect(claim(layer2, now + 1n, { work: -1n }))
       .to.be.revertedWithCustomError(rollup, "CounterFalls")
       .withArgs(4, 5);
     await expect(claim(layer2, now + 1n, { leaves: -1 }))
       .to.be.revertedWithCustomError(rollup, "CounterFalls")
       .withArgs(2, 3);
-    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(
+    await expect(claim(layer2, now + 1n, { work: 2n ** 64n - 6n })).to.be.revertedWithCustomError(
       rollup,
       "BatchRateLimitExceeded",
     );
@@ -149,9 +162,9 @@ describe("The work clock", () => {
     }
     const { queuedAt } = await rollup.l1QueueEntryOf(127);
     const drained = queuedAt + HOUR - 1n;
-    await claim(layer2, drained, { gas: HOUR_OF_GAS });
+    await claim(layer2, drained, { work: HOUR_OF_WORK });
     const segments = Math.ceil(128 / Math.floor(SEGMENT_METER / METER.SessionTimeout));
-    const all = { entries: 128, segments, gas: 128n * 2_000_000n };
+    const all = { entries: 128, segments, work: 128n * 2_000_000n };
     await expect(claim(layer2, drained + 12n, all)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     for (const entries of [0, 127]) {
       await expect(claim(layer2, drained + 13n, { entries }))
@@ -164,9 +177,9 @@ describe("The work clock", () => {
   it("never falls, however many batches are rolled back [ROLLUP-9]", async () => {
     const { rollup, sequencer, layer2, now } = await idle();
     await setBalance(await sequencer.getAddress(), 2_000n * PARAMS.bond);
-    await rollBack(layer2, await claim(layer2, now, { gas: HOUR_OF_GAS }));
+    await rollBack(layer2, await claim(layer2, now, { work: HOUR_OF_WORK }));
     for (let i = 1n; i <= ROLLBACKS; i++) {
-      await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { gas: 69_965_000n }));
+      await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { work: 69_965_000n }));
       // Each is charged 3.6 seconds.
       expect((await rollup.rateLimitState()).slice(0, 4)).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
     }
@@ -186,13 +199,13 @@ describe("The work clock", () => {
 
   it("agrees with its twin near the ends of both clocks", async () => {
     const { rollup, layer2, now: first } = await idle();
-    await claim(layer2, first, { gas: HOUR_OF_GAS, leaves: WEEK_OF_LEAVES });
+    await claim(layer2, first, { work: HOUR_OF_WORK, leaves: WEEK_OF_LEAVES });
     const random = new Random(5);
     const seen = new Set<boolean>();
     for (let now = first + 1n; now < first + 40n; now++) {
       const before = await rollup.rateLimitState();
-      const more = { gas: BigInt(random.below(70_000_000)), leaves: random.below(9), segments: 1 + random.below(4) };
-      const load = { ...more, gas: before.gas + more.gas, nextLeaf: Number(before.nextLeaf) + more.leaves };
+      const more = { work: BigInt(random.below(70_000_000)), leaves: random.below(9), segments: 1 + random.below(4) };
+      const load = { ...more, work: before.work + more.work, nextLeaf: Number(before.nextLeaf) + more.leaves };
       const after = charged(TERMS, before, { ...load, entries: 0, blobs: 0 }, now);
       seen.add(isWithinRateLimit(after, now));
       if (isWithinRateLimit(after, now)) {
@@ -281,39 +294,46 @@ describe("The growth clock", () => {
   });
 });
 
-describe("The gas in a state", () => {
+describe("The work in a state", () => {
   const CALL_GAS = 50_000;
   const running = async (): Promise<Layer2> => furnaceScene((await deployFurnace(1)).address, CALL_GAS);
 
-  /** Posts a true batch of one segment; returns its results, its gas, and the microseconds that it is charged. */
-  async function cost(layer2: Layer2, body: Uint8Array) {
+  /** Posts a valid batch of one segment, and asserts its result and its charge. `work` excludes its changed leaves. */
+  async function expectCharge(layer2: Layer2, body: Uint8Array, result: Result, work: number): Promise<void> {
     const { rollup } = layer2.fixture;
     const before = await rollup.rateLimitState();
     const posted = await layer2.run([body], { callRules });
     await expect(prove(layer2, posted))
       .to.be.revertedWithCustomError(rollup, "BatchIsValid")
       .withArgs(posted.batch.number, 0);
-    const { gas, busyUntil } = await rollup.rateLimitState();
-    return [posted.segments[0]?.results, gas - before.gas, busyUntil - (posted.batch.postedAt - HOUR) * MICROS];
+    expect(posted.segments[0]?.results).to.deep.equal([result]);
+
+    const after = await rollup.rateLimitState();
+    const total = BigInt(work + workOfChanges(layer2.lastChanges()));
+    const micros = RATES.batchMicros + RATES.segmentMicros + total / RATES.gasPerMicro;
+    expect(after.work - before.work).to.equal(total);
+    expect(after.busyUntil - (posted.batch.postedAt - HOUR) * MICROS).to.equal(micros);
   }
 
-  it("grows by all gas of each call, also of a refused transaction, and not without a call", async () => {
+  it("grows by all gas of each call, also if a forced transaction is refused, and by no gas without a call", async () => {
     const layer2 = await running();
-    expect(await cost(layer2, settling(1))).to.deep.equal([[RESULT.RulesRejected], 50_000n, 104_250n]);
-    const move = { kind: "SessionMove", session: SESSION, player: 0, move: new Uint8Array() } as const;
-    const forged = bodyOf(layer2, 0, [player(7).key, move, 0n]);
-    expect(await cost(layer2, forged)).to.deep.equal([[RESULT.NotAuthorized], 0n, 101_750n]);
+    const ofSettlement = ENTRY_WORK + workOfTransaction("SessionSettle");
+    await expectCharge(layer2, await forceSettlement(layer2), RESULT.RulesRejected, ofSettlement + CALL_GAS);
+    const forged = bodyOf(layer2, 0, [player(7).key, MOVE, 0n]);
+    await layer2.force(layer2.fixture.stranger, forged.subarray(1));
+    await expectCharge(layer2, segmentOf(1), RESULT.NotAuthorized, ENTRY_WORK + workOfTransaction("SessionMove"));
     // Just after the deadline: a later time-out would give the turn again, by one call.
     await time.increase(2n * HOUR + 60n);
     const timeout = segmentOf(0, [{ kind: "SessionTimeout", session: SESSION }]);
-    expect(await cost(layer2, timeout)).to.deep.equal([[RESULT.Applied], 100_000n, 106_750n]);
+    await expectCharge(layer2, timeout, RESULT.Applied, workOfTransaction("SessionTimeout") + 2 * CALL_GAS);
   });
 
   it("is proven false by the segment that claims one less", async () => {
     const layer2 = await running();
-    const draft = await layer2.draft([settling(2), settling(1)], { callRules });
-    const posted = await layer2.post(Layer2.lie(draft, 1, (state) => ({ ...state, gas: state.gas - 1n })));
+    const before = layer2.ledger.work;
+    const draft = await layer2.draft(moving(layer2, 2, 1), { callRules });
+    const posted = await layer2.post(Layer2.lie(draft, 1, (state) => ({ ...state, work: state.work - 1n })));
     await expectCaught({ fixture: layer2.fixture, layer2 }, posted, 1);
-    expect((await layer2.fixture.rollup.rateLimitState()).gas).to.equal(CALL_GAS);
+    expect((await layer2.fixture.rollup.rateLimitState()).work).to.equal(before);
   });
 });

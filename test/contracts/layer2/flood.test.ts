@@ -2,8 +2,10 @@ import { takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { Signer } from "ethers";
 import { ethers } from "hardhat";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
+import { HEAVIEST_ENTRY_WORK } from "../../../protocol/layer2/batches/work";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
 import {
@@ -19,11 +21,20 @@ import {
 const PEAK = 10n ** 10n;
 const BURNED = "0x000000000000000000000000000000000000dEaD";
 const TIMEOUT = encodeTransaction({ kind: "SessionTimeout", session: 6 });
+/** The microseconds that `L1Queue` adds to the booking of each entry. */
+const SPARE = 36_000n;
+/** Microseconds of one entry's part of a batch with a blob, at `RATES`. */
+const PART_OF_BATCH = 1_000n;
+/** This rate rounds an entry's booking up to a multiple of 5 ms, so that 200 entries book whole seconds. */
+const SEGMENT_MICROS = 2_500n - ((SPARE / 2n + BigInt(HEAVIEST_ENTRY_WORK) + PART_OF_BATCH) % 2_500n);
 /** A call of rules takes a second, so that few entries are a flood. */
-const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: 1_500n, gasPerMicro: 1n };
+const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: SEGMENT_MICROS, gasPerMicro: 1n };
 const TERMS = { ...PARAMS, rates: RATES, openSeconds: 60n, challengeSeconds: 20n };
 /** Microseconds of the queue's clock for an entry without a call, and for a call. */
-const [ENTRY, CALL] = [20_000n + 2n * (1_500n + 1_000n), 2n * MICROS];
+const ENTRY = SPARE + 2n * (BigInt(HEAVIEST_ENTRY_WORK) + SEGMENT_MICROS + PART_OF_BATCH);
+const CALL = 2n * MICROS;
+/** The most work that a forced timeout can cause. */
+const TIMEOUT_WORK = BigInt(HEAVIEST_ENTRY_WORK + 2 * MAX_CALL_GAS);
 
 const deployed = async (): Promise<Layer2> =>
   new Layer2(await launched(await deployRollupFrom(await ethers.getSigners(), TERMS)));
@@ -102,9 +113,10 @@ describe("a flood of the queue", () => {
       const queuedAt = await flood(layer2, layer2.fixture[who], 100);
       expect(await ethers.provider.getBalance(BURNED)).to.be.greaterThan(burned);
 
-      // Four time-outs take almost 8.12 seconds of the work clock. Layer 1 does not execute the claims.
+      // Each batch consumes four timeouts. Layer 1 does not execute the claims.
+      const micros = RATES.batchMicros + RATES.segmentMicros + 4n * TIMEOUT_WORK;
       for (let queue = 4n; queue < 100n; queue += 4n) {
-        const at = ((await rollup.rateLimitState()).busyUntil + 8_120_000n) / MICROS + 1n;
+        const at = ((await rollup.rateLimitState()).busyUntil + micros) / MICROS + 1n;
         await time.increaseTo(at > (await layer2.now()) ? at : (await layer2.now()) + 1n);
         const { batch } = layer2.latest;
         await expect(
@@ -112,7 +124,7 @@ describe("a flood of the queue", () => {
         ).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
         await expect(rollup.freeze.staticCall(batch, batch)).to.be.revertedWithCustomError(rollup, "FreezeTooEarly");
         const draft = await layer2.draft([segmentOf(0)], { queueTime: queuedAt - 1n });
-        await layer2.post(Layer2.lie(draft, 0, (state) => ({ ...state, queue, gas: queue * 2_000_000n })));
+        await layer2.post(Layer2.lie(draft, 0, (state) => ({ ...state, queue, work: queue * TIMEOUT_WORK })));
       }
       expect((await layer2.now()) - queuedAt).to.be.greaterThan(2n * (TERMS.openSeconds + TERMS.challengeSeconds));
     });

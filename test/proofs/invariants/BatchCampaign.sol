@@ -8,6 +8,7 @@ import {BatchContext} from "../../../contracts/layer2/libraries/LedgerAuthority.
 import {LedgerLeaves as Leaf, Leaves} from "../../../contracts/layer2/libraries/LedgerLeaves.sol";
 import {LedgerQueue} from "../../../contracts/layer2/libraries/LedgerQueue.sol";
 import {LedgerTransaction as Tx} from "../../../contracts/layer2/libraries/LedgerTransaction.sol";
+import {LedgerWork} from "../../../contracts/layer2/libraries/LedgerWork.sol";
 import {Batch} from "../../../contracts/layer2/types/Batch.sol";
 import {LedgerState} from "../../../contracts/layer2/types/Ledger.sol";
 import {StateTree} from "../support/StateTree.sol";
@@ -21,9 +22,10 @@ abstract contract BatchCampaign is LedgerCampaign {
     enum Forgery {
         None,
         Balance,
-        Gas,
+        Work,
         NextLeaf,
-        SkippedEntries
+        SkippedEntries,
+        FailedTransaction
     }
 
     enum Status {
@@ -176,12 +178,22 @@ abstract contract BatchCampaign is LedgerCampaign {
         claim.before = record.batch.state;
         claim.leaves = abi.encode(leaves);
         claim.body = _drawBody(leaves, forgery == Forgery.SkippedEntries ? 0 : entries);
+        if (forgery == Forgery.FailedTransaction) {
+            // Leaf 0 is always empty, so this settlement fails.
+            claim.body = abi.encodePacked(uint8(entries), uint8(Tx.SESSION_SETTLE), uint32(0));
+        }
 
         LedgerState memory state;
         (state, next) = _run(record, claim);
+        if (state.work >= LedgerWork.FORBIDDEN && forgery != Forgery.FailedTransaction) {
+            // Like a sequencer, the poster leaves out a transaction that fails.
+            claim.body = abi.encodePacked(claim.body[0]);
+            (state, next) = _run(record, claim);
+        }
         bytes32 trueHash = state.stateHash();
+        state.work &= ~uint64(LedgerWork.FORBIDDEN);
         state.queue = uint64(claim.before.queue + entries);
-        if (forgery == Forgery.Gas) ++state.work;
+        if (forgery == Forgery.Work) ++state.work;
         if (forgery == Forgery.NextLeaf) {
             ++state.nextLeaf;
             next = _resized(next, next.length + 1);

@@ -30,6 +30,8 @@ contract RollupCampaign is BatchCampaign {
     uint32 private constant OPEN_SECONDS = 10 minutes;
     uint256 private constant FORCED_AFTER = 1 hours;
     uint256 private constant SETUP_BATCHES = 3;
+    /// @dev This is more than the work of any segment of the campaign that calls no rules.
+    uint32 private constant CALL_GAS = 100_000;
     uint256 private constant SIGNERS = 4;
     uint64 private constant EPOCH = 1;
     /// @dev The offset of the transaction in a forced entry. It follows the time, the kind and the sender.
@@ -128,7 +130,7 @@ contract RollupCampaign is BatchCampaign {
         _payBond(_actor(0));
         _post(_actor(0), true, false);
         for (uint256 i = 0; i < 3; ++i) _deposit(_actor(i));
-        _enqueueAsVault(VaultEntry.ofGame(GAME_ID, address(new AnyMoveRules()), 0, 500, 100_000));
+        _enqueueAsVault(VaultEntry.ofGame(GAME_ID, address(new AnyMoveRules()), 0, 500, CALL_GAS));
         _post(_actor(0), true, false);
         require(_chain.length == SETUP_BATCHES);
     }
@@ -291,15 +293,17 @@ contract RollupCampaign is BatchCampaign {
         if (claim.forgery == Forgery.None) {
             _check(!ok, "ROLLUP-3: A valid segment is never proven invalid");
             _reach(isOpen && isForged, "a valid segment is challenged with a forged proof");
-            _reach(isOpen && !isForged && claim.claimed.work > claim.before.work, "a valid call to a game is challenged");
+            bool callsRules = claim.claimed.work >= claim.before.work + CALL_GAS;
+            _reach(isOpen && !isForged && callsRules, "a valid call to a game is challenged");
             return;
         }
         _check(ok || isForged || !isOpen, "ROLLUP-3: An invalid batch can be proven throughout its challenge window");
         _check(!ok || isCanonical, "Only a canonical batch can be proven invalid");
         _reach(ok && claim.forgery == Forgery.Balance, "a forged balance is proven");
-        _reach(ok && claim.forgery == Forgery.Gas, "a forged gas counter is proven");
+        _reach(ok && claim.forgery == Forgery.Work, "a forged work counter is proven");
         _reach(ok && claim.forgery == Forgery.NextLeaf, "a forged leaf counter is proven");
         _reach(ok && claim.forgery == Forgery.SkippedEntries, "a skipped entry is proven");
+        _reach(ok && claim.forgery == Forgery.FailedTransaction, "a failed transaction is proven");
         _reach(ok && block.timestamp + 1 == _finalAt(record), "a proof arrives in the last second");
         _reach(isCanonical && !isForged && block.timestamp == _finalAt(record), "a proof is one second late");
         _reach(!isCanonical && !isForged, "a removed batch is challenged");

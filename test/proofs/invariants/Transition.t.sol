@@ -3,9 +3,10 @@ pragma solidity 0.8.30;
 
 import {Witness} from "../../../contracts/layer2/IRollupVerifier.sol";
 import {RollupVerifier} from "../../../contracts/layer2/RollupVerifier.sol";
-import {LedgerLeaves as Leaf} from "../../../contracts/layer2/libraries/LedgerLeaves.sol";
+import {LedgerLeaves as Leaf, Leaves} from "../../../contracts/layer2/libraries/LedgerLeaves.sol";
 import {LedgerQueue} from "../../../contracts/layer2/libraries/LedgerQueue.sol";
 import {LedgerTransaction as Tx} from "../../../contracts/layer2/libraries/LedgerTransaction.sol";
+import {LedgerWork} from "../../../contracts/layer2/libraries/LedgerWork.sol";
 import {VaultEntry} from "../../../contracts/layer2/libraries/VaultEntry.sol";
 import {LedgerState} from "../../../contracts/layer2/types/Ledger.sol";
 import {VM} from "../support/Cheats.sol";
@@ -98,6 +99,7 @@ contract TransitionCampaign is LedgerCampaign {
         Segment memory segment = _drawSegment(leaves, kind);
         (bytes[] memory next, bool isApplied, bytes memory failure) = _execute(leaves, segment);
         _conclude(leaves, next, segment, isApplied, failure);
+        if (failure.length == 0) _checkForbidden(leaves, segment, isApplied);
         if (!isApplied) return next;
         _appliedKinds |= 1 << kind;
         _check(segment.isAuthorized || !Tx.isSigned(kind), "A stranger cannot act for an account");
@@ -127,6 +129,16 @@ contract TransitionCampaign is LedgerCampaign {
         }
         _check(totals[0] == _deposited[0] && totals[1] == _deposited[1], "ROLLUP-1: Each asset is conserved");
         _check(totals[ITEMS] == _deposited[ITEMS], "ROLLUP-1: Items are conserved, unless they are burned");
+    }
+
+    function _checkForbidden(bytes[] memory leaves, Segment memory segment, bool isApplied) private {
+        (Leaves memory next, ) = _transition.execute(_witness(leaves), _context(segment), segment.body, segment.entries);
+        bool isForbidden = next.work >= LedgerWork.FORBIDDEN;
+        _check(
+            isForbidden == (segment.entries.length == 0 && !isApplied),
+            "WORK-2: Only a posted transaction that is not applied makes the state forbidden"
+        );
+        _reach(isForbidden, "a posted transaction is not applied");
     }
 
     function _checkSpending(bytes[] memory leaves, bytes[] memory next, Segment memory segment) private {

@@ -7,20 +7,23 @@ import {LedgerExecutor} from "../../../contracts/layer2/libraries/LedgerExecutor
 import {LedgerLeafContext} from "../../../contracts/layer2/libraries/LedgerLeafContext.sol";
 import {Leaves} from "../../../contracts/layer2/libraries/LedgerLeaves.sol";
 import {LedgerTransaction, LedgerTx} from "../../../contracts/layer2/libraries/LedgerTransaction.sol";
+import {LedgerWork} from "../../../contracts/layer2/libraries/LedgerWork.sol";
 
 /// @notice Runs the real state transition and returns its leaves, of which `RollupVerifier` returns only the root.
 contract Transition {
     SessionExecutor public immutable SESSIONS = new SessionExecutor();
 
     function execute(
-        Leaves memory leaves,
+        Leaves calldata leaves,
         BatchContext memory context,
         bytes memory body,
         bytes[] memory entries
     ) external view returns (Leaves memory, uint256[] memory results) {
         Step memory step;
-        (step.leaves, step.context) = (leaves, context);
+        step.leaves = leaves;
+        step.context = context;
         results = LedgerExecutor.execute(step, SESSIONS, body, entries);
+        step.leaves.work += LedgerWork.ofChanges(leaves.indices, leaves.leaves, step.leaves.leaves);
         return (step.leaves, results);
     }
 

@@ -63,15 +63,15 @@ contract VerifierProofs is Proof {
     }
 
     /// @notice The decoder never reverts, and never accepts a transaction that extends beyond the segment. This leaves
-    /// out the types with an amount in floating-point form or a field of variable length, and the prefix of a
-    /// `SessionOpen`. Decoding starts at offset 1, after the segment's count of L1 queue entries.
+    /// out the types with an amount in floating-point form or a field of variable length, and the prefixes that a
+    /// poster may add. Decoding starts at offset 1, after the segment's count of L1 queue entries.
     /// @custom:halmos --array-lengths body={2,6,70,74,141}
     function check_ROLLUP_2_decoderStaysInTheSegment(bytes calldata body) external view {
         uint256 kind = uint8(body[1]) % LedgerTransaction.TYPES;
         uint256 skipped = (1 << LedgerTransaction.TRANSFER) | (1 << LedgerTransaction.TRANSFER_TO_NEW);
         skipped |= (1 << LedgerTransaction.SESSION_OPEN) | (1 << LedgerTransaction.SESSION_MOVE);
         skipped |= (1 << LedgerTransaction.ITEM_OFFER) | (1 << LedgerTransaction.ITEM_BUY);
-        require((skipped >> kind) & 1 == 0 && body[1] != 0x80);
+        require((skipped >> kind) & 1 == 0 && body[1] != 0x80 && body[1] != 0xa0);
         (bool ok, uint256 end) = abi.decode(_mustReturn(abi.encodeCall(this.decode, (body))), (bool, uint256));
         assert(!ok || (end > 1 && end <= body.length));
     }

@@ -22,6 +22,7 @@ import { Follower } from "../../../relayer/layer2/follower/follower";
 import { QueueReader } from "../../../relayer/layer2/follower/queueReader";
 import { MemoryJournal } from "../../../relayer/layer2/replica/journal";
 import { Replica } from "../../../relayer/layer2/replica/replica";
+import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { RollupView } from "../../../relayer/layer2/contract/rollupView";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
@@ -36,6 +37,11 @@ type Reads = Pick<ChainReader, "finalized" | "block" | "timestampOf" | "logs" | 
   BlobReader;
 
 const noBlobs = (): Promise<never> => Promise.reject(new Error("this chain keeps no blobs"));
+
+/** Lets a replica assume signatures as it does in a real process, but verifies them without another thread. */
+const recovery: SignatureRecovery = {
+  recover: (items) => Promise.resolve(items.map(({ digest, signature }) => crypto.recover(digest, signature))),
+};
 
 /** The chain of this process as a relayer sees it: every block is final. */
 export class InProcessReader implements Reads {
@@ -169,7 +175,7 @@ export class ChallengerRig {
     const codes = new StoredRules(target, store, { getCode: (address) => reader.codeAt(address) });
     const batch = firstBatch({ number: beginning.blockNumber, timestamp: beginning.time });
     const replica = new Replica(
-      { ledger: new Ledger(crypto), crypto, digests, rules: new RulesBookExecutor(codes) },
+      { ledger: new Ledger(crypto), crypto, digests, rules: new RulesBookExecutor(codes), recovery },
       new MemoryJournal({ batch, hash: hashOf(beginning) }),
     );
     const node = new Follower({

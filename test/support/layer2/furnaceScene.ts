@@ -1,6 +1,8 @@
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { NEVER, OPEN_TABLE, player, segmentOf } from "./ledger";
 import { Layer2, PARAMS, bodyOf, deployRollupFrom } from "./rollup";
 
@@ -18,9 +20,21 @@ export const SESSION = 6;
 export const callRules = ({ call }: RulesCall): RulesResult =>
   call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(0) };
 
-/** A segment that asks `count` times to settle the session: five bytes and one call of rules each. */
-export const settling = (count: number): Uint8Array =>
-  segmentOf(0, ...Array.from({ length: count }, () => [{ kind: "SessionSettle", session: SESSION }] as const));
+export const MOVE = { kind: "SessionMove", session: SESSION, player: 0, move: new Uint8Array() } as const;
+
+/** Returns one segment for each count, with that many moves of the first player. Each move calls the rules once. */
+export function moving(layer2: Layer2, ...counts: readonly number[]): readonly Uint8Array[] {
+  const { seats } = layer2.ledger.committedLeaf(SESSION) as SessionLeaf;
+  let { nonce } = seats[0]!;
+  const nextMove = () => [player(0).key, MOVE, nonce++] as const;
+  return counts.map((length) => bodyOf(layer2, 0, ...Array.from({ length }, nextMove)));
+}
+
+/** Forces a settlement of the session, which calls the rules once. Returns the segment that consumes it. */
+export async function forceSettlement(layer2: Layer2): Promise<Uint8Array> {
+  await layer2.force(layer2.fixture.stranger, encodeTransaction({ kind: "SessionSettle", session: SESSION }));
+  return segmentOf(1);
+}
 
 /** Deploys a rollup with a running session of `deployFurnace`'s rules. */
 export async function furnaceScene(

@@ -1,7 +1,8 @@
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
+import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
 import type { Leaf, LeafKind } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -12,6 +13,7 @@ import {
   Layer2,
   PARAMS,
   bodyOf,
+  commit,
   deployRollup,
   hashOf,
   type Draft,
@@ -112,6 +114,7 @@ export function change<Kind extends LeafKind>(
 
 /**
  * A draft of `bodies`, after which the sequencer changes leaves arbitrarily, and of `rest`, built on the changed state.
+ * The sequencer claims the true work counter, but without the `FORBIDDEN` bit.
  */
 export async function tampered(
   { layer2, draft }: Scene,
@@ -122,11 +125,32 @@ export async function tampered(
   const honest = await draft(bodies);
   how(layer2.ledger);
   layer2.ledger.commit(layer2.ledger.queue);
+  const { nextLeaf, queue } = layer2.ledger;
+  layer2.ledger.revert({ leaves: new Map(), nextLeaf, queue, work: honest.state.work & ~FORBIDDEN });
   const after = layer2.ledger.state();
   const segments = [...honest.segments.slice(0, -1), { ...honest.segments.at(-1)!, after, claimed: after.hash }];
   if (rest.length === 0) return { ...honest, segments, state: after };
   const more = await layer2.draft(rest, { callRules: resultOf, time: honest.time, queueTime: honest.queueTime });
   return { ...more, segments: [...segments, ...more.segments] };
+}
+
+/** Asserts that a challenger finds no fault, and that the contract accepts no proof of any segment. */
+export async function expectValid(
+  { fixture, layer2 }: Pick<Scene, "fixture" | "layer2">,
+  posted: PostedBatch,
+): Promise<void> {
+  const { rollup, prover } = fixture;
+  for (const segment of posted.segments.keys()) {
+    await commit(fixture, posted, segment);
+    await mine(2);
+    await expect(rollup.proveFraud(layer2.proofOf(posted, segment, await prover.getAddress())))
+      .to.be.revertedWithCustomError(rollup, "BatchIsValid")
+      .withArgs(posted.batch.number, segment);
+  }
+  const rig = await ChallengerRig.start(fixture);
+  await rig.settle();
+  expect(rig.node.replica.at.hash).to.equal(posted.hash);
+  expect(rig.ofKind("batch_invalid")).to.deep.equal([]);
 }
 
 /** Runs a challenger until the batch is rolled back, and asserts the effects on bonds and rewards. */

@@ -48,6 +48,7 @@ import { deploy, deployGatewayFrom } from "../contracts/crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "./ledger";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
+import { FORBIDDEN, type WrittenLeaf } from "../../../protocol/layer2/batches/work";
 import { signCompact } from "../signCompact";
 
 export const HOUR = 3_600n;
@@ -390,6 +391,23 @@ export class Layer2 {
 
   /** Executes bodies over the ledger, and returns the resulting states. Entries that the bodies count are consumed. */
   async draft(bodies: readonly Uint8Array[], options: DraftOptions = {}): Promise<Draft> {
+    const context = await this.contextOf(bodies, options);
+    const segments = bodies.map((body) => this.execute(body, context, options.callRules));
+    return { segments, state: this.ledger.state(), time: context.time, queueTime: context.queueTime };
+  }
+
+  /** Returns true if a batch of these bodies would end in a forbidden state. The ledger is left unchanged. */
+  async isForbidden(bodies: readonly Uint8Array[], options: DraftOptions = {}): Promise<boolean> {
+    const context = await this.contextOf(bodies, options);
+    const { callRules = () => undefined } = options;
+    let { queue } = this.ledger;
+    for (const body of bodies) queue = this.steps(body, context, callRules, queue).queue;
+    const { work } = this.ledger;
+    this.ledger.discard();
+    return work >= FORBIDDEN;
+  }
+
+  private async contextOf(bodies: readonly Uint8Array[], options: DraftOptions): Promise<BatchContext> {
     const time = options.time ?? (await this.now());
     const consumed = bodies.reduce((sum, body) => sum + (body[0] ?? 0), 0);
     const queueTo = this.ledger.queue + BigInt(consumed);
@@ -398,9 +416,7 @@ export class Layer2 {
       options.queueTime ?? (next === undefined ? time : (decodeL1QueueEntry(next) as L1QueueEntry).queuedAt - 1n);
     const { digests } = this.fixture;
     const movesHalt = options.movesHalt ?? NO_HALT;
-    const context: BatchContext = { time, queueTime, queueTo, movesHalt, digests, crypto };
-    const segments = bodies.map((body) => this.execute(body, context, options.callRules));
-    return { segments, state: this.ledger.state(), time, queueTime };
+    return { time, queueTime, queueTo, movesHalt, digests, crypto };
   }
 
   private execute(
@@ -419,10 +435,15 @@ export class Layer2 {
     return { body, claimed: after.hash, before, after, witness, undo, entries: read, results };
   }
 
-  private steps(body: Uint8Array, context: BatchContext, callRules: (call: RulesCall) => RulesResult): SegmentResult {
+  private steps(
+    body: Uint8Array,
+    context: BatchContext,
+    callRules: (call: RulesCall) => RulesResult,
+    queue = this.ledger.queue,
+  ): SegmentResult {
     const entryAt = (number: bigint): L1QueueEntry =>
       decodeL1QueueEntry(this.entries[Number(number)] as Uint8Array) as L1QueueEntry;
-    const steps = executeSegment(this.ledger, body, this.ledger.queue, entryAt, context);
+    const steps = executeSegment(this.ledger, body, queue, entryAt, context);
     let step = steps.next();
     while (step.done !== true) step = steps.next(callRules(step.value));
     return step.value;
@@ -462,6 +483,12 @@ export class Layer2 {
     return { ...(await this.recordBatch(draft, poster, blockNumber, data)), blobs, sidecars };
   }
 
+  /** The leaves that the last segment of the latest batch has changed. */
+  lastChanges(): readonly WrittenLeaf[] {
+    const { undo } = this.batches.at(-1)!.segments.at(-1)!;
+    return Array.from(undo.leaves, ([index, before]) => ({ index, before, after: this.ledger.bytes(index) }));
+  }
+
   /** Executes and posts bodies. */
   async run(bodies: readonly Uint8Array[], options: DraftOptions = {}): Promise<PostedBatch> {
     return this.post(await this.draft(bodies, options));
@@ -498,6 +525,11 @@ export class Layer2 {
       return { ...segment, claimed: stateHash(crypto, after) };
     });
     return { ...draft, segments, state: last ? change(draft.state) : draft.state };
+  }
+
+  /** The draft without the `FORBIDDEN` bit in its last claim, so that it can be posted. Its other claims stay true. */
+  static conceal(draft: Draft): Draft {
+    return Layer2.lie(draft, draft.segments.length - 1, (state) => ({ ...state, work: state.work & ~FORBIDDEN }));
   }
 
   /** Opening of a segment of a batch in calldata. */

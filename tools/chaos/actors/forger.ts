@@ -6,6 +6,7 @@ import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/layer2/batch";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/batchRateLimiter";
+import { FORBIDDEN, workOfTransaction } from "../../../protocol/layer2/batches/work";
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";
 
 /**
@@ -22,9 +23,9 @@ const MINED_MS = 2_500;
 const GAS_LIMIT = 300_000;
 
 /**
- * A malicious poster that is authorized as a sequencer and has paid the bond. Each of its batches has valid segments
- * that burn gas, followed by an invalid one. The invalid segment claims as much gas and as many new leaves as the rate
- * limits on layer 1 allow.
+ * A malicious poster that is authorized as a sequencer and has paid the bond. The segments of its batches burn gas,
+ * and only the last one claims a false state, so a follower must execute them all. That state claims as much work and
+ * as many new leaves as the rate limits on layer 1 allow.
  */
 export class Forger {
   /** Number of invalid batches that were posted and not undone by a reorg. */
@@ -163,14 +164,15 @@ export class Forger {
   }
 
   /**
-   * Builds segments that try to settle a game that is still running. That changes only the state's gas counter, so the
-   * correct state hashes can be computed without the layer 2 state.
+   * Builds segments that try to settle a game that is still running. That changes only the state's work counter, in which
+   * it also sets the `FORBIDDEN` bit. The correct state hashes can therefore be computed without the layer 2 state.
    */
   private segmentsAfter(before: StateHeader): Uint8Array {
     const settle = [{ kind: "SessionSettle", session: this.session }] as const;
     const body = segmentOf(0, ...Array<typeof settle>(CALLS).fill(settle));
+    const ofSegment = CALLS * (workOfTransaction("SessionSettle") + MAX_CALL_GAS);
     const claimed = (count: number): Uint8Array =>
-      stateHash(crypto, { ...before, work: before.work + BigInt(count * CALLS * MAX_CALL_GAS) });
+      stateHash(crypto, { ...before, work: (before.work + BigInt(count * ofSegment)) | FORBIDDEN });
     return encodeSegments(Array.from({ length: SEGMENTS }, (_, i) => ({ body, claimed: claimed(i + 1) })));
   }
 

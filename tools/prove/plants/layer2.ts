@@ -28,6 +28,12 @@ export const LAYER2_PLANTS: Plants = {
       bug: "true",
     },
     {
+      breaks: ["WORK-2: Only a posted transaction that is not applied makes the state forbidden"],
+      at: "layer2/libraries/LedgerExecutor.sol:execute",
+      code: "results[count] != LedgerResult.APPLIED",
+      bug: "false",
+    },
+    {
       breaks: ["ROLLUP-3: The verifier finds the true root"],
       at: "layer2/RollupVerifier.sol:_hashes",
       code: "leaves[i].length != 0",
@@ -178,7 +184,7 @@ export const LAYER2_PLANTS: Plants = {
     },
     {
       breaks: ["check_ROLLUP_2_decoderStaysInTheSegment"],
-      at: "layer2/libraries/LedgerTransaction.sol:readSigned",
+      at: "layer2/libraries/LedgerTransaction.sol:readPosted",
       code: "end + CompactSignature.BYTES > data.length",
       bug: "end > data.length",
     },

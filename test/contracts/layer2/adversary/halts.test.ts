@@ -1,17 +1,27 @@
-import { mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
-import { DAY, HOUR, Layer2, PARAMS, commit, type Draft, type PostedBatch } from "../../../support/layer2/rollup";
-import { ALICE, BOB, GAME, STAKE, resultOf, expectCaught, openScene, type Scene } from "../../../support/layer2/lies";
-import { NEVER, OPEN_TABLE } from "../../../support/layer2/ledger";
-import { ChallengerRig } from "../../../support/layer2/adversary";
+import { DAY, HOUR, Layer2, PARAMS, type Draft } from "../../../support/layer2/rollup";
+import {
+  ALICE,
+  BOB,
+  GAME,
+  STAKE,
+  resultOf,
+  expectCaught,
+  expectValid,
+  openScene,
+  type Scene,
+} from "../../../support/layer2/lies";
+import { NEVER, OPEN_TABLE, segmentOf } from "../../../support/layer2/ledger";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
 /** Sessions: a game that begins just before the halt, and one that waits for its second player. */
 const [RUNNING, WAITING] = [7, 8];
 const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
 const JOIN = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance, validUntil: NEVER } as const;
+const MOVE = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) } as const;
 
 interface Halted extends Scene {
   readonly halt: Halt;
@@ -20,6 +30,8 @@ interface Halted extends Scene {
   readonly to: bigint;
   /** A segment with alice's next move and a payment, which halts do not affect. */
   readonly moving: () => Uint8Array;
+  /** A segment with only that payment. */
+  readonly paying: () => Uint8Array;
 }
 
 /** State an hour before a halt of two days: alice and bob play a game, and bob can join another one. */
@@ -43,14 +55,14 @@ async function beforeHalt(): Promise<Halted> {
   const join: Transaction = { ...JOIN, session: RUNNING };
   const games = body([ALICE.number, open, 1n], [BOB.number, join, 1n], [ALICE.number, open, 2n]);
   await layer2.post(await scene.draft([games]));
-  const move: Transaction = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) };
   const pay: Transaction = { kind: "Transfer", from: BOB.balance, to: ALICE.balance, amount: 5n };
   return {
     ...scene,
     from,
     to,
     halt: { from, to, before: 0n },
-    moving: () => body([ALICE.number, move, 1n], [BOB.number, pay, 2n]),
+    moving: () => body([ALICE.number, MOVE, 1n], [BOB.number, pay, 2n]),
+    paying: () => body([BOB.number, pay, 2n]),
   };
 }
 
@@ -58,40 +70,28 @@ async function beforeHalt(): Promise<Halted> {
 const draftBy = ({ layer2 }: Halted, movesHalt: Halt, ...bodies: readonly Uint8Array[]): Promise<Draft> =>
   layer2.draft(bodies, { callRules: resultOf, movesHalt });
 
-/** Requires that a challenger finds no fault, and that the contract accepts no proof of any segment. */
-async function expectTrue({ fixture, layer2 }: Halted, posted: PostedBatch): Promise<void> {
-  const { rollup, prover } = fixture;
-  for (const segment of posted.segments.keys()) {
-    await commit(fixture, posted, segment);
-    await mine(2);
-    await expect(rollup.proveFraud(layer2.proofOf(posted, segment, await prover.getAddress())))
-      .to.be.revertedWithCustomError(rollup, "BatchIsValid")
-      .withArgs(posted.batch.number, segment);
-  }
-  const rig = await ChallengerRig.start(fixture);
-  await rig.settle();
-  expect(rig.node.replica.at.hash).to.equal(posted.hash);
-  expect(rig.ofKind("batch_invalid")).to.deep.equal([]);
-}
-
 const resultsOf = ({ segments }: Draft): readonly (readonly number[])[] => segments.map(({ results }) => [...results]);
 
 describe("a halt of moves", () => {
   it("lets nobody prove a batch false that takes no moves in it, while it lasts and after it", async () => {
     const scene = await beforeHalt();
-    const { layer2, from, to, body, moving } = scene;
+    const { fixture, layer2, from, to, body, paying } = scene;
     await time.increaseTo(from);
     const settle: Transaction = { kind: "SessionSettle", session: RUNNING };
-    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, JOIN, 3n], [ALICE.number, settle, 3n]));
+    for (const refused of [
+      [ALICE.number, MOVE, 1n],
+      [BOB.number, JOIN, 2n],
+      [ALICE.number, settle, 3n],
+    ] as const) {
+      await layer2.force(fixture.stranger, body(refused).subarray(1));
+    }
+    const draft = await draftBy(scene, scene.halt, segmentOf(3), paying());
     // Transactions that call no rules continue.
-    expect(resultsOf(draft)).to.deep.equal([
-      [RESULT.WrongTime, RESULT.Applied],
-      [RESULT.WrongTime, RESULT.WrongTime],
-    ]);
+    expect(resultsOf(draft)).to.deep.equal([[RESULT.WrongTime, RESULT.WrongTime, RESULT.WrongTime], [RESULT.Applied]]);
     const posted = await layer2.post(draft);
-    await expectTrue(scene, posted);
+    await expectValid(scene, posted);
     await time.increaseTo(to + HOUR);
-    await expectTrue(scene, posted);
+    await expectValid(scene, posted);
   });
 
   it("lets nobody prove a batch false that took moves before it, once it has begun", async () => {
@@ -101,7 +101,7 @@ describe("a halt of moves", () => {
     expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied, RESULT.Applied]]);
     const posted = await layer2.post(draft);
     await time.increaseTo(from + HOUR);
-    await expectTrue(scene, posted);
+    await expectValid(scene, posted);
   });
 
   it("lets moves be taken again behind it", async () => {
@@ -111,7 +111,7 @@ describe("a halt of moves", () => {
     // The halt was longer than the time for alice's move.
     const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, JOIN, 3n]));
     expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied, RESULT.Applied], [RESULT.Applied]]);
-    await expectTrue(scene, await layer2.post(draft));
+    await expectValid(scene, await layer2.post(draft));
   });
 
   it("has a batch proven false that takes a move in it", async () => {
@@ -155,16 +155,16 @@ describe("a halt of moves", () => {
           body([BOB.number, JOIN, 2n]),
         );
         expect(resultsOf(draft)).to.deep.equal([[RESULT.WrongTime]]);
-        await expectCaught(scene, await layer2.post(draft), 0);
+        await expectCaught(scene, await layer2.post(Layer2.conceal(draft)), 0);
       });
     }
   });
 
   it("has a batch proven false in it that takes no move, and lies about the state", async () => {
     const scene = await beforeHalt();
-    const { layer2, from, moving } = scene;
+    const { layer2, from, paying } = scene;
     await time.increaseTo(from);
-    const lie = Layer2.lie(await draftBy(scene, scene.halt, moving()), 0);
+    const lie = Layer2.lie(await draftBy(scene, scene.halt, paying()), 0);
     await expectCaught(scene, await layer2.post(lie), 0);
   });
 });

@@ -2,7 +2,7 @@ import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress } from "ethers";
-import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { Random } from "../../../support/random";
 import { player, segmentOf } from "../../../support/layer2/ledger";
 import {
@@ -19,32 +19,52 @@ import { ChallengerRig } from "../../../support/layer2/adversary";
 const BATCHES = 5;
 const SEGMENTS = 3;
 
-/** Bodies that an honest sequencer may post: invalid, forged and garbage parts have no effect. */
-function bodies(layer2: Layer2, random: Random, nonces: bigint[]): readonly Uint8Array[] {
-  return Array.from({ length: SEGMENTS }, () => {
-    if (random.below(6) === 0) return Uint8Array.from([0, ...random.bytes(random.below(200))]);
-    const transactions = Array.from({ length: 1 + random.below(3) }, () => {
-      const who = random.below(2);
-      const to = 4 - 2 * who;
-      const from = 2 + 2 * who;
-      const amount = BigInt(random.pick([0, 1, 500, 40_000_000]));
-      const make: readonly Transaction[] = [
-        { kind: "Transfer", from, to, amount },
-        { kind: "Transfer", from: to, to: from, amount },
-        { kind: "Withdraw", from, amount, receiver: player(who).address, fee: 0n, fillDeadline: 0n },
-        { kind: "TransferToNew", from, to: player(5).address, amount },
-        { kind: "OpenBalance", account: from - 1, asset: random.below(2) },
-        { kind: "RevokeKey", account: from - 1, slot: 1 },
-        { kind: "SessionMove", session: 6, player: 0, move: random.bytes(1) },
-        { kind: "CollectFees", leaf: 5 },
-      ];
-      const transaction = random.pick(make);
-      const nonce = (nonces[who] ?? 0n) + BigInt(random.below(2));
-      const signed = transaction.kind === "CollectFees" ? [] : [layer2.sign(player(who).key, transaction, nonce)];
-      return [transaction, ...signed] as const;
-    });
-    return segmentOf(0, ...transactions);
-  });
+/** Returns a random transaction of one of the two players, which may be invalid or forged, with its signature. */
+function randomTransaction(layer2: Layer2, random: Random, nonces: readonly bigint[]): Uint8Array {
+  const who = random.below(2);
+  const to = 4 - 2 * who;
+  const from = 2 + 2 * who;
+  const amount = BigInt(random.pick([0, 1, 500, 40_000_000]));
+  const make: readonly Transaction[] = [
+    { kind: "Transfer", from, to, amount },
+    { kind: "Transfer", from: to, to: from, amount },
+    { kind: "Withdraw", from, amount, receiver: player(who).address, fee: 0n, fillDeadline: 0n },
+    { kind: "TransferToNew", from, to: player(5).address, amount },
+    { kind: "OpenBalance", account: from - 1, asset: random.below(2) },
+    { kind: "RevokeKey", account: from - 1, slot: 1 },
+    { kind: "SessionMove", session: 6, player: 0, move: random.bytes(1) },
+    { kind: "CollectFees", leaf: 5 },
+  ];
+  const transaction = random.pick(make);
+  const nonce = (nonces[who] ?? 0n) + BigInt(random.below(2));
+  const signed = transaction.kind === "CollectFees" ? [] : [layer2.sign(player(who).key, transaction, nonce)];
+  return segmentOf(0, [transaction, ...signed]).subarray(1);
+}
+
+/**
+ * Returns the bodies of an honest batch that begins by consuming one entry. They contain the transactions that are
+ * applied, and some garbage. The other transactions are forced, and one more segment consumes them.
+ */
+async function honestBodies(layer2: Layer2, random: Random, nonces: readonly bigint[]): Promise<Uint8Array[]> {
+  const bodies: Uint8Array[] = [];
+  let forced = 0;
+  for (let segment = 0; segment < SEGMENTS; segment++) {
+    let body = segmentOf(segment === 0 ? 1 : 0);
+    for (let left = 1 + random.below(3); left > 0; left--) {
+      const transaction = randomTransaction(layer2, random, nonces);
+      const longer = Uint8Array.from([...body, ...transaction]);
+      if (await layer2.isForbidden([...bodies, longer])) {
+        await layer2.force(layer2.fixture.stranger, transaction);
+        forced++;
+      } else {
+        body = longer;
+      }
+    }
+    // No transaction has the type 0, so the execution ends there.
+    const garbage = random.below(3) === 0 ? [0, ...random.bytes(random.below(200))] : [];
+    bodies.push(Uint8Array.from([...body, ...garbage]));
+  }
+  return [...bodies, segmentOf(forced)];
 }
 
 /** An honest sequencer's batches. */
@@ -62,9 +82,7 @@ async function honestBatches() {
     });
     layer2.ledger.discard();
     await layer2.deposit(random.below(2), 5n, 2 + 2 * random.below(2));
-    const [first, ...rest] = bodies(layer2, random, nonces);
-    const consuming = Uint8Array.from([1, ...(first as Uint8Array).subarray(1)]);
-    await layer2.post(await layer2.draft([consuming, ...rest]));
+    await layer2.run(await honestBodies(layer2, random, nonces));
   }
   return { fixture, layer2 };
 }
@@ -112,7 +130,8 @@ describe("an honest sequencer", () => {
     const layer2 = new Layer2(fixture);
     await layer2.deposit(0, 1_000_000n);
     // Anybody can force this transaction. It writes to its leaf if the witness presents that as a market.
-    await layer2.post(await layer2.draft([segmentOf(1, [{ kind: "CollectFees", leaf: 9 }])]));
+    await layer2.force(fixture.stranger, encodeTransaction({ kind: "CollectFees", leaf: 9 }));
+    await layer2.run([segmentOf(2)]);
     const posted = layer2.batches.at(-1) as PostedBatch;
     await commitAll(fixture, posted);
     const proof = layer2.proofOf(posted, 0, await prover.getAddress());

@@ -3,23 +3,26 @@ import { expect } from "chai";
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
-import { MICROS } from "../../../../protocol/layer2/batches/batchRateLimiter";
+import { MICROS, charged, isWithinRateLimit } from "../../../../protocol/layer2/batches/batchRateLimiter";
+import { HEAVIEST_MOVE_WORK, workOfChanges, workOfTransaction } from "../../../../protocol/layer2/batches/work";
 import { deployFurnace } from "../../../support/games/furnace";
 import { ChallengerRig } from "../../../support/layer2/adversary";
-import { callRules, furnaceScene, settling } from "../../../support/layer2/furnaceScene";
+import { RATES, SESSION, callRules, furnaceScene, moving } from "../../../support/layer2/furnaceScene";
 import { Layer2, deployRollup, type PostedBatch } from "../../../support/layer2/rollup";
 import { StoredRules } from "../../../../relayer/layer2/follower/storedRules";
 import { Store } from "../../../../relayer/store/store";
 
-const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
+const CALLS = Math.floor(SEGMENT_METER / METER.SessionMove);
+const CALL_GAS = 1_000_000;
+const CHALLENGE_SECONDS = 30n;
 /** Costs of the slowest supported follower. The chain's time passes by them, whatever this machine needs. */
 const SLOWEST = { gasPerSecond: 40e6, segmentSeconds: 0.000_875, batchSeconds: 0.05 };
 
 /** A window of 30 seconds with all its time saved up, rules that use nearly all their gas, and a current challenger. */
 async function begin() {
-  const { address, gas } = await deployFurnace(420);
+  const { address, gas } = await deployFurnace(420, "play");
   expect(gas).to.be.within(980_000, 999_999);
-  const layer2 = await furnaceScene(address, 1_000_000, 30n);
+  const layer2 = await furnaceScene(address, CALL_GAS, CHALLENGE_SECONDS);
   const rig = await ChallengerRig.start(layer2.fixture);
   await rig.settle();
   return { layer2, rig, rollup: layer2.fixture.rollup, now: BigInt(await time.increase(60)) + 1n };
@@ -27,9 +30,8 @@ async function begin() {
 
 /** Posts at `now` a batch that calls the rules so many times. */
 async function post(layer2: Layer2, now: bigint, calls: number, isInvalid = false): Promise<PostedBatch> {
-  const bodies = Array.from({ length: Math.ceil(calls / CALLS) }, (_, i) =>
-    settling(Math.min(CALLS, calls - i * CALLS)),
-  );
+  const counts = Array.from({ length: Math.ceil(calls / CALLS) }, (_, i) => Math.min(CALLS, calls - i * CALLS));
+  const bodies = moving(layer2, ...counts);
   const draft = await layer2.draft(bodies, { callRules, time: now });
   await time.setNextBlockTimestamp(now);
   try {
@@ -38,6 +40,22 @@ async function post(layer2: Layer2, now: bigint, calls: number, isInvalid = fals
     for (const { undo } of draft.segments.toReversed()) layer2.ledger.revert(undo);
     throw error;
   }
+}
+
+/** Returns the most calls that the rate limit admits in a batch that is posted at `now`. */
+async function mostCalls(layer2: Layer2, now: bigint): Promise<number> {
+  const before = await layer2.fixture.rollup.rateLimitState();
+  const ofCall = workOfTransaction("SessionMove") + CALL_GAS;
+  const ofSegment = workOfChanges([{ index: SESSION, before: undefined, after: layer2.ledger.bytes(SESSION) }]);
+  const admits = (calls: number): boolean => {
+    const segments = Math.ceil(calls / CALLS);
+    const work = before.work + BigInt(calls * ofCall + segments * ofSegment);
+    const load = { work, nextLeaf: layer2.ledger.nextLeaf, entries: 0, segments, blobs: 0 };
+    return isWithinRateLimit(charged({ rates: RATES, challengeSeconds: CHALLENGE_SECONDS }, before, load, now), now);
+  };
+  let calls = 0;
+  while (admits(calls + 1)) calls++;
+  return calls;
 }
 
 /** Lets the challenger begin only after the last batch was posted, and expects that it proves this one false. */
@@ -95,11 +113,13 @@ describe("A poster that tries to outrun the challenger", () => {
 
   it("is proven false within 30 seconds behind all the work that the clock admits [ROLLUP-9]", async () => {
     const { layer2, rig, rollup, now } = await begin();
-    await expect(post(layer2, now, 296)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
-    await post(layer2, now + 1n, 295);
-    await post(layer2, now + 2n, 18, true);
-    // Less than one more call.
-    expect((now + 2n) * MICROS - (await rollup.rateLimitState()).busyUntil).to.be.below(50_000n);
+    const calls = await mostCalls(layer2, now);
+    await expect(post(layer2, now, calls + 1)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
+    await post(layer2, now + 1n, calls);
+    await post(layer2, now + 2n, await mostCalls(layer2, now + 2n), true);
+    // The rate limit has less time left than one more call in a segment of its own would take.
+    const left = (now + 2n) * MICROS - (await rollup.rateLimitState()).busyUntil;
+    expect(left).to.be.below(BigInt(CALL_GAS + HEAVIEST_MOVE_WORK) / RATES.gasPerMicro + RATES.segmentMicros);
     await expectProven(layer2, rig);
   });
 });

@@ -454,7 +454,9 @@ describe("RollupVault: exits", () => {
     await bankOf.deposit(SILVER_ASSET, MANY, alice.address);
     await bankOf.deposit(GOLD_ASSET, 7n, bob.address);
     await bankOf.post();
-    await bankOf.post([bob.key, withdraw(4, 7n, bytesOf(bob.address)), 0n], [alice.key, withdraw(4, 7n), 0n]);
+    const theft = bankOf.body([alice.key, withdraw(4, 7n), 0n]).subarray(1);
+    await bankOf.layer2.force(bankOf.layer2.fixture.stranger, theft);
+    await bankOf.post([bob.key, withdraw(4, 7n, bytesOf(bob.address)), 0n]);
     const { batch } = bankOf.layer2.latest;
     await bankOf.finalize();
     expect(bankOf.ledger.nextLeaf).to.equal(6);

@@ -25,6 +25,7 @@ import {
   type StateStruct,
 } from "../../../support/layer2/rollup";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../../protocol/layer2/batches/queueHash";
+import { ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
 
 const OPERATIONS = 1_200;
 const SEEDS = [1, 2, 3, 4];
@@ -32,7 +33,7 @@ const MINUTE = 60n;
 const MAX_FORCED = 128n;
 const PROOF_DELAY = 2;
 const { bond: BOND, challengeSeconds: CHALLENGE, openSeconds: OPEN } = PARAMS;
-/** Bytes that are not a transaction: consumed, they change only the queue's position. */
+/** Bytes that are not a transaction: consumed, they change only the queue's position and the work counter. */
 const GARBAGE = "0xff";
 
 interface Known {
@@ -88,11 +89,11 @@ class Model {
 
   isFinal = ({ batch }: Known, now: bigint): boolean => now >= batch.postedAt + CHALLENGE;
 
-  /** True if the claim matches the execution of garbage: the same leaves, a later position. */
+  /** True if the claim matches the execution of garbage: the same leaves, a later position and more work. */
   isValid({ batch, parent, body }: Known): boolean {
     const { state } = parent!.batch;
     const consumed = batch.state.queue - state.queue < BigInt(body) ? batch.state.queue - state.queue : BigInt(body);
-    const expected = { ...state, queue: state.queue + consumed };
+    const expected = { ...state, queue: state.queue + consumed, work: state.work + consumed * BigInt(ENTRY_WORK) };
     return stateHashOf(expected) === stateHashOf(batch.state);
   }
 
@@ -223,7 +224,8 @@ class Run {
     const body = random.below(10) === 0 ? random.below(4) : Math.min(consumed, 16);
     const queue = latest.batch.state.queue + BigInt(Math.min(consumed, random.below(8) === 0 ? 200 : 16));
     const root = random.below(8) === 0 ? hexlify(random.bytes(32)) : latest.batch.state.root;
-    const state = { ...latest.batch.state, root, queue };
+    const work = latest.batch.state.work + (queue - latest.batch.state.queue) * BigInt(ENTRY_WORK);
+    const state = { ...latest.batch.state, root, queue, work };
     const clock = now - random.pick([0n, 0n, 0n, 5n, 16n * MINUTE, -1n]);
     const next = model.entries[Number(queue)];
     const queueTime = random.pick([next === undefined ? clock : next.queuedAt - 1n, latest.batch.queueTime, clock]);

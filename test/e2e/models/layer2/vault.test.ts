@@ -26,6 +26,7 @@ import {
   commit,
   type BatchStruct,
   type Draft,
+  type DraftOptions,
   type PostedBatch,
 } from "../../../support/layer2/rollup";
 import {
@@ -254,8 +255,8 @@ class Run {
     this.count("deposit");
   }
 
-  /** Some transactions of players, most of them valid. */
-  private transactions(all: readonly Placed[]): readonly Signed[] {
+  /** Some transactions of players, without those that would fail after the segments `before`. */
+  private async transactions(all: readonly Placed[], before: readonly Uint8Array[]): Promise<readonly Signed[]> {
     const { ledger } = this.bankOf;
     const nonces = new Map<string, bigint>();
     const signed: Signed[] = [];
@@ -266,8 +267,11 @@ class Run {
       const player = signing === undefined ? this.players[0] : this.byAddress.get(hexlify(signing.owner));
       if (player === undefined) continue;
       const nonce = signing === undefined ? 0n : (nonces.get(signing.counter) ?? signing.nonce);
+      const next: Signed = [player.key, transaction, nonce];
+      const body = bodyOf(this.layer2, 0, ...signed, next);
+      if (await this.layer2.isForbidden([...before, body], this.draftOptions)) continue;
       if (signing !== undefined) nonces.set(signing.counter, nonce + 1n);
-      signed.push([player.key, transaction, nonce]);
+      signed.push(next);
       this.count(transaction.kind);
     }
     ledger.discard();
@@ -358,6 +362,10 @@ class Run {
       : { kind: "ItemTransfer", item: item.index, to: account.index, into: 0, amount };
   }
 
+  private get draftOptions(): DraftOptions {
+    return { time: BigInt(this.now), callRules: scriptedResult };
+  }
+
   /** All waiting entries, distributed over segments, then transactions. */
   private async draft(): Promise<{ readonly draft: Draft; readonly burned: Sums }> {
     let waiting = this.layer2.entries.length - Number(this.bankOf.ledger.queue);
@@ -365,10 +373,10 @@ class Run {
     for (; waiting > IN_SEGMENT; waiting -= IN_SEGMENT) bodies.push(bodyOf(this.layer2, IN_SEGMENT));
     if (waiting > 0) bodies.push(bodyOf(this.layer2, waiting));
     const all = this.leaves();
-    const signed = this.transactions(all);
+    const signed = await this.transactions(all, bodies);
     bodies.push(bodyOf(this.layer2, 0, ...signed));
     const items = new Map(all.map(({ index, leaf }) => [index, leaf]));
-    const draft = await this.layer2.draft(bodies, { time: BigInt(this.now), callRules: scriptedResult });
+    const draft = await this.layer2.draft(bodies, this.draftOptions);
     const burned = new Sums();
     signed.forEach(([, transaction], i) => {
       if (transaction.kind !== "ItemBurn" || draft.segments.at(-1)!.results[i] !== RESULT.Applied) return;
