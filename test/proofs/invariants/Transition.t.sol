@@ -132,7 +132,8 @@ contract TransitionCampaign is LedgerCampaign {
     }
 
     function _checkForbidden(bytes[] memory leaves, Segment memory segment, bool isApplied) private {
-        (Leaves memory next, ) = _transition.execute(_witness(leaves), _context(segment), segment.body, segment.entries);
+        Leaves memory witness = _witness(leaves);
+        (Leaves memory next, ) = _transition.execute(witness, _context(segment), segment.body, segment.entries);
         bool isForbidden = next.work >= LedgerWork.FORBIDDEN;
         _check(
             isForbidden == (segment.entries.length == 0 && !isApplied),
