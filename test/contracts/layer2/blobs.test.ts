@@ -12,7 +12,7 @@ import {
   type BlobOpening,
 } from "../../../protocol/layer2/batches/blobs";
 import type { BlobKzg } from "../../../relayer/layer2/kzg/kzg";
-import { player } from "../../support/layer2/ledger";
+import { player, segmentOf } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
 import {
   Layer2,
@@ -85,7 +85,9 @@ describe("Rollup by blobs", () => {
     await layer2.deposit(1, 1_000n);
     const transfer = { kind: "Transfer", from: 2, to: 4, amount: 7n } as const;
     const idle = Array.from({ length: AT - 1 }, () => Uint8Array.of(0));
-    const bodies = [bodyOf(layer2, 2), ...idle, bodyOf(layer2, 0, [player(0).key, transfer, 0n])];
+    const deposits = bodyOf(layer2, 2);
+    const signature = layer2.sign(player(0).key, transfer, 0n, layer2.after(deposits));
+    const bodies = [deposits, ...idle, segmentOf(0, [transfer, signature])];
     const draft = await layer2.draft([...bodies, Uint8Array.of(0)]);
     posted = await layer2.postBlobs(Layer2.lie(draft, AT), fixture.sequencer, kzg);
     opening = openBlobSegment(kzg, posted.blobs, AT);
