@@ -164,8 +164,8 @@ export class Forger {
   }
 
   /**
-   * Builds segments that try to settle a game that is still running. That changes only the state's work counter, in which
-   * it also sets the `FORBIDDEN` bit. The correct state hashes can therefore be computed without the layer 2 state.
+   * Builds segments that try to settle a game that is still running. That changes only the state's work counter, which
+   * also gets the `FORBIDDEN` bit. The correct state hashes can therefore be computed without the layer 2 state.
    */
   private segmentsAfter(before: StateHeader): Uint8Array {
     const settle = [{ kind: "SessionSettle", session: this.session }] as const;
