@@ -162,6 +162,9 @@ sequencer:
   # URL at which the other services reach the sequencer. On several machines, it defaults to a port of the local reverse
   # proxy, twelve above `web.port`, which leads to the current leader. Set it to use your own load balancer instead.
   # e.g. url: http://10.0.0.9:7482
+  # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
+  # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
+  # gasMarginPercent: 50
 
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:

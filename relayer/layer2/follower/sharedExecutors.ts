@@ -3,10 +3,7 @@ import { bytesToHex } from "../../../protocol/hex";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 
-/**
- * The minimum `callGas` of a game whose call results are cached. A lighter call takes hardly longer than a cache
- * lookup.
- */
+/** The gas that a call must use for its result to be cached. A lighter call takes hardly longer than a cache lookup. */
 const HEAVY_GAS = 100_000;
 /** The maximum number of cached results, which bounds memory regardless of what players submit. */
 const CACHE_SIZE = 2_048;
@@ -22,29 +19,35 @@ export interface SharedExecutors {
  * process has already made. Without this, players would have to wait while the follower repeats those calls for a
  * posted batch.
  *
- * Rules contracts are pure and a result is reused only for an identical call, so caching never changes the outcome.
+ * The sequencer makes a call with the game's `callGas`, and the follower repeats it with the posted gas limit. Rules
+ * contracts are pure and cannot read their gas, so the result is the same with any limit that covers the gas used.
  */
 export function sharedExecutors(rules: RulesExecutor): SharedExecutors {
-  const cache = new LRUCache<string, NonNullable<RulesResult>>({ max: CACHE_SIZE });
+  const cache = new LRUCache<string, { readonly result: RulesResult; readonly gasUsed: number }>({ max: CACHE_SIZE });
   return {
     ofSequencer: {
       execute: async (call, meter) => {
-        const result = await rules.execute(call, meter);
-        if (call.callGas >= HEAVY_GAS && result !== undefined) cache.set(keyOf(call), result);
+        const own = { used: 0n };
+        const result = await rules.execute(call, own);
+        if (meter !== undefined) meter.used += own.used;
+        const gasUsed = Number(own.used);
+        if (gasUsed >= HEAVY_GAS && result !== undefined) cache.set(keyOf(call), { result, gasUsed });
         return result;
       },
     },
     ofFollower: {
-      execute: async (call, meter) =>
-        (call.callGas >= HEAVY_GAS && meter === undefined ? cache.get(keyOf(call)) : undefined) ??
-        rules.execute(call, meter),
+      execute: async (call, meter) => {
+        const known = call.callGas >= HEAVY_GAS && meter === undefined ? cache.get(keyOf(call)) : undefined;
+        return known !== undefined && known.gasUsed <= call.callGas ? known.result : rules.execute(call, meter);
+      },
     },
   };
 }
 
-/** Builds a cache key from the names and values of all fields of a call. */
+/** Builds a cache key from the names and values of all fields of a call, except its gas limit. */
 function keyOf(call: RulesCall): string {
   return Object.entries(call)
+    .filter(([name]) => name !== "callGas")
     .map(([name, value]) => `${name}=${value instanceof Uint8Array ? bytesToHex(value) : String(value)}`)
     .join(" ");
 }

@@ -106,6 +106,7 @@ describe("relayer configuration", () => {
     ["chains", (document) => watch(document, { chains: minimal().chains })],
     ["rollup.sequencer.mode", (document) => sequence(document, { mode: "blob" })],
     ["rollup.sequencer.quotas.free", (document) => sequence(document, { quotas: { free: 2 } })],
+    ["rollup.sequencer.gasMarginPercent", (document) => sequence(document, { gasMarginPercent: true })],
     ["rollup.sequencer.quotas.signerPercent", (document) => sequence(document, { quotas: { signerPercent: 0 } })],
     [
       "rollup.sequencer.fastStakes.0.stake",

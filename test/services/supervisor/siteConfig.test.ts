@@ -64,6 +64,11 @@ describe("A site's file", () => {
     expect(rejected({ wagers: { minimumAge: "adult" } })).to.deep.equal(["wagers.minimumAge"]);
   });
 
+  it("passes gasMarginPercent to its own sequencer, and defaults to 50", () => {
+    const sites = [undefined, 0, false].map((gasMarginPercent) => load({ sequencer: { sender, gasMarginPercent } }));
+    expect(sites.map(({ sequencer }) => sequencer?.rollup?.sequencer?.gasMarginPercent)).to.deep.equal([50, 0, false]);
+  });
+
   it("accepts only HTTPS links and email addresses for the footer", () => {
     const links = { terms: "https://example.com/terms", contact: "help@example.com" };
     expect(load({ links }).links).to.deep.equal({ ...links, contact: "mailto:help@example.com" });

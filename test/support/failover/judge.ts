@@ -1,7 +1,7 @@
 import { getBytes, hexlify } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodeSegments } from "../../../protocol/layer2/batch";
-import { readSigned } from "../../../protocol/layer2/transactions/transactions";
+import { readPosted, withoutPrefixes } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
 import { LONG_WAIT, until } from "../until";
 import type { SeededRollup } from "./seededRollup";
@@ -58,9 +58,10 @@ export async function judge(
       const reader = new WireReader(body, 1);
       for (let position = 0; reader.left > 0; position++) {
         const start = reader.offset;
-        if (readSigned(reader) === undefined) throw new Error(`batch ${event.args.number} is malformed`);
+        const transaction = readPosted(reader);
+        if (transaction === undefined) throw new Error(`batch ${event.args.number} is malformed`);
         const place = placeOf({ batch: Number(event.args.number), segment, position });
-        posted.set(place, hexlify(body.subarray(start, reader.offset)));
+        posted.set(place, hexlify(withoutPrefixes(transaction, body.subarray(start, reader.offset))));
       }
     }
   }

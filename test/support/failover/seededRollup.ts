@@ -23,7 +23,7 @@ const ADDRESS_BYTES = 20;
 const TERMS = {
   ...PARAMS,
   challengeSeconds: 20n,
-  rates: { ...PARAMS.rates, batchMicros: 1_000n, segmentMicros: 10n, leafMillis: 1n },
+  rates: { ...PARAMS.rates, batchMicros: 1_000n, segmentMicros: 10n, gasPerMicro: 10_000n, leafMillis: 1n },
 };
 /** A contract that returns 1 to every call. In place of the staking contract, it gives every address a stake. */
 const STAKING = { address: `0x${"57".repeat(20)}`, code: "0x600160005260206000f3" };

@@ -4,7 +4,7 @@ import { startPostgres, type LocalPostgres } from "../store/postgres";
 import { testLogs } from "./sequencer";
 
 /** A clock by which a lease never lapses, however busy the machine is. */
-const UNHURRIED = { ...systemClock, now: () => 0, monotonic: () => 0 };
+export const UNHURRIED = { ...systemClock, now: () => 0, monotonic: () => 0 };
 
 /** Starts PostgreSQL for the current suite. The returned object has the database's URL once its tests run. */
 export function withLogDatabase(): { readonly url: string; readonly server: LocalPostgres } {

@@ -5,7 +5,11 @@ import { batchHash, calldataCommitment, claimedState, type Batch } from "../../.
 import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
-import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import {
+  encodeTransaction,
+  type Transaction,
+  type TransactionDigests,
+} from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type { GasMeter } from "../../../sdk/rules/rules";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
@@ -250,6 +254,8 @@ export interface StartOptions extends Partial<SequencerOptions> {
   readonly callRules?: (call: RulesCall, meter: GasMeter) => RulesResult | Promise<RulesResult>;
   readonly states?: StateSource;
   readonly clock?: Clock;
+  /** The digests of a deployed rollup. By default, transactions are signed for `DOMAIN`. */
+  readonly digests?: TransactionDigests;
   /** Signatures are verified once this has resolved. */
   readonly verifying?: () => Promise<void> | undefined;
 }
@@ -297,7 +303,7 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
     {
       logs: options.logs ?? testLogs.of(directory),
       crypto: native,
-      digests,
+      digests: options.digests ?? digests,
       signers: new KnownSigners(native),
       recovery: {
         recover: async (items) => {

@@ -16,6 +16,7 @@ import { ROUND_MS } from "../../../relayer/layer2/sequencer/intake/timeouts";
 import type { SubmissionResult } from "../../../relayer/layer2/sequencer/intake/intake";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
+import type { GasMeter } from "../../../sdk/rules/rules";
 import { until } from "../until";
 import { NEVER, OPEN_TABLE, digests, player } from "./ledger";
 import {
@@ -35,8 +36,10 @@ import { signCompact } from "../signCompact";
 export const GAME_ID = 1n;
 /** The configuration of a sequencer whose operator has set nothing. */
 export const DEFAULTS = sequencerOf(sequencerSchema.parse({}), ".");
-/** Terms like those of a live network. The rates are fixed here, because the tests' loads are calculated for them. */
-export const LIVE_WORK = { rates: { ...WORK_RATES, segmentMicros: 8_000n }, challengeSeconds: 604_800n };
+/** The terms of a live network. */
+export const LIVE_WORK = { rates: WORK_RATES, challengeSeconds: 604_800n };
+/** Limits under which a batch is sealed as soon as the scene's clock moves. */
+export const SCENE_LIMITS = { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 1, emptyAgeMs: 1 };
 
 const NOTHING = new Uint8Array();
 const EXPIRED = 255;
@@ -64,6 +67,12 @@ export function counting(call: RulesCall): RulesResult {
   if (call.call === "outcome") return { over: call.state[0] === EXPIRED, shareBps: [0n, 10_000n] };
   if (call.call !== "play") return { state: Uint8Array.of(call.call === "start" ? 0 : EXPIRED) };
   return call.move.length === 0 ? undefined : { state: Uint8Array.of(((call.state[0] ?? 0) + 1) % EXPIRED) };
+}
+
+/** The same rules, except that every move uses all of its gas. */
+export function burning(call: RulesCall, meter: GasMeter): RulesResult {
+  if (call.call === "play") meter.used += BigInt(call.callGas);
+  return counting(call);
 }
 
 const codeOf = (result: SubmissionResult): string => ("rejected" in result ? result.rejected.code : "taken");
@@ -112,7 +121,7 @@ export class SequencerScene {
   private rounds = 0;
 
   /** @param game Leaf of the game. */
-  private constructor(
+  constructor(
     readonly game: number,
     private readonly options: StartOptions,
   ) {}
@@ -126,13 +135,22 @@ export class SequencerScene {
     return scene;
   }
 
-  /** Starts the sequencer, also after `stop`. */
-  async start(): Promise<void> {
-    this.running = await start(this.chain, this.directory, {
-      ...{ clock: this.clock, callRules: counting, work: LIVE_WORK, quotas: DEFAULTS.quotas, pollMs: 1 },
-      limits: { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 1, emptyAgeMs: 1 },
+  /** The options with which the sequencer starts. */
+  get startOptions(): StartOptions {
+    return {
+      clock: this.clock,
+      callRules: counting,
+      work: LIVE_WORK,
+      quotas: DEFAULTS.quotas,
+      pollMs: 1,
+      limits: SCENE_LIMITS,
       ...this.options,
-    });
+    };
+  }
+
+  /** Starts the sequencer, also after `stop`. */
+  async start(changes: StartOptions = {}): Promise<void> {
+    this.running = await start(this.chain, this.directory, { ...this.startOptions, ...changes });
   }
 
   stop(): Promise<void> {
@@ -187,7 +205,8 @@ export class SequencerScene {
   sign(who: number, transaction: Transaction, ahead = 0): Uint8Array {
     const [signing, context] = [signingOf(this, transaction), leafContextOf(this, transaction)];
     if (signing === undefined || context === undefined) throw new Error("a leaf is missing");
-    const digest = digests.digest(transaction, context, { ...signing, nonce: signing.nonce + BigInt(ahead) });
+    const signer = { ...signing, nonce: signing.nonce + BigInt(ahead) };
+    const digest = (this.options.digests ?? digests).digest(transaction, context, signer);
     return joined(encodeTransaction(transaction), getBytes(signCompact(player(who).key, digest)));
   }
 

@@ -6,14 +6,15 @@ const GAME = { rules: new Uint8Array(20).fill(1), callGas: 1_000_000 };
 const MOVE = { ...GAME, call: "play", state: Uint8Array.of(1, 2), player: 0, move: Uint8Array.of(3) } as const;
 const START = { ...GAME, call: "start", setup: new Uint8Array(), players: 2, items: [1n, 23n] } as const;
 const REJECTED = Uint8Array.of(0);
+const GAS_USED = 200_000;
 
-/** Rules that answer with the number of their run, and use 7 gas. */
+/** Rules that answer with the number of their run, and use `GAS_USED` gas, or all that a call has. */
 function countingRules(): SharedExecutors {
   let runs = 0;
   return sharedExecutors({
     execute: async (call, meter) => {
       runs += 1;
-      if (meter !== undefined) meter.used += 7n;
+      if (meter !== undefined) meter.used += BigInt(Math.min(GAS_USED, call.callGas));
       return call.call === "play" && call.move === REJECTED ? undefined : { state: Uint8Array.of(runs) };
     },
   });
@@ -28,13 +29,19 @@ describe("the answers that a sequencer shares with its follower", () => {
     expect(await ofFollower.execute({ ...MOVE, state: Buffer.from(MOVE.state) })).to.deep.equal(ofRun(1));
   });
 
-  it("are not used for a call that differs in any field", async () => {
+  it("are used for a call with a lower gas limit only if it covers the gas used [WORK-3]", async () => {
+    const { ofSequencer, ofFollower } = countingRules();
+    await ofSequencer.execute(MOVE);
+    expect(await ofFollower.execute({ ...MOVE, callGas: GAS_USED })).to.deep.equal(ofRun(1));
+    expect(await ofFollower.execute({ ...MOVE, callGas: GAS_USED - 1 })).to.deep.equal(ofRun(2));
+  });
+
+  it("are not used for a call that differs in any other field", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     await ofSequencer.execute(MOVE);
     await ofSequencer.execute(START);
     const others: RulesCall[] = [
       { ...MOVE, rules: new Uint8Array(20).fill(2) },
-      { ...MOVE, callGas: 999_999 },
       { ...MOVE, player: 1 },
       { ...MOVE, move: Uint8Array.of(4) },
       { ...MOVE, state: Uint8Array.of(1), move: Uint8Array.of(2, 3) },
@@ -48,7 +55,7 @@ describe("the answers that a sequencer shares with its follower", () => {
     const { ofSequencer, ofFollower } = countingRules();
     const meter = { used: 0n };
     for (const rules of [ofSequencer, ofSequencer, ofFollower]) await rules.execute(MOVE, meter);
-    expect(meter.used).to.equal(21n);
+    expect(meter.used).to.equal(3 * GAS_USED);
   });
 
   it("are not pushed out by refused or light moves, and are forgotten after 2,048 others", async () => {

@@ -1,11 +1,11 @@
 import { once } from "node:events";
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "chai";
-import { getBytes, hexlify } from "ethers";
+import { getBytes, hexlify, keccak256 } from "ethers";
 import { WebSocket } from "ws";
 import { SEATS_PATH } from "../../../../../protocol/api/seats";
 import { MAX_MOVE_BYTES } from "../../../../../protocol/game/gameCall";
-import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { encodeTransaction, limitedTo } from "../../../../../protocol/layer2/transactions/transactions";
 import { MAX_SEAT_BYTES, seatSubject } from "../../../../../relayer/layer2/sequencer/api/seatLane";
 import { stallLog } from "../../../../support/layer2/logFaults";
 import { balanceOf } from "../../../../support/layer2/sequencer";
@@ -94,6 +94,33 @@ describe("A move that is not in the log yet", () => {
         stall.resume();
         socket.close();
       }
+    }),
+  );
+});
+
+describe("A move that a client submits with a gas limit", () => {
+  it(
+    "is rejected on every route, and is then accepted without the limit [WORK-4]",
+    withSeats(async (seats) => {
+      const move = await moveOf(seats, 0, Uint8Array.of(4));
+      const bytes = limitedTo(16, getBytes(move));
+      const transactions = [hexlify(bytes)];
+      const inJson = await seats.send(SUBMIT, undefined, { transactions });
+      expect(await inJson.json()).to.nested.include({ "results[0].error": "MALFORMED" });
+
+      const headers = { "content-type": "application/octet-stream" };
+      const inBinary = await fetch(seats.origin + SUBMIT, { method: "POST", headers, body: Buffer.from(bytes) });
+      expect(await inBinary.json()).to.include({ error: "BAD_REQUEST" });
+
+      const { socket, ask } = await connect(seats);
+      const overSocket = await ask({ submit: transactions }).finally(() => socket.close());
+      expect(overSocket).to.nested.include({ "results[0].error": "MALFORMED" });
+
+      const asSeat = await seats.send(SUBMIT, await seats.tokenOf(0), { transactions });
+      expect(await asSeat.json()).to.include({ error: "WRONG_SEAT" });
+
+      const unlimited = await seats.send(SUBMIT, undefined, { transactions: [move] });
+      expect(await unlimited.json()).to.nested.include({ "results[0].hash": keccak256(move) });
     }),
   );
 });

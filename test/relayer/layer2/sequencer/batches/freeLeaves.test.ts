@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { placedAt, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { limitedTo, placedAt, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { RETENTION_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/batches/freeLeaves";
 import { prepare } from "../../../../../relayer/layer2/sequencer/batches/replay";
@@ -43,8 +43,13 @@ describe("the leaf of a new session", () => {
         running = await start(chain, directory, { send: false });
         expect(running.sequencer.receipts.get(crypto.keccak256(again))?.leaves).to.deep.equal([SESSION]);
       }
-      const logged = prepare(placedAt(SESSION, again), { crypto });
-      expect(placeAgain(running.sequencer.state!.engine, logged)).to.deep.equal(prepare(again, { crypto }));
+      const logged = prepare(limitedTo(16, placedAt(SESSION, again)), { crypto });
+      const { transaction, signature } = prepare(again, { crypto }).signed;
+      expect(placeAgain(running.sequencer.state!.engine, logged)).to.deep.equal({
+        signed: { transaction, signature },
+        bytes: again,
+        hash: crypto.keccak256(again),
+      });
     } finally {
       await running.stop();
     }

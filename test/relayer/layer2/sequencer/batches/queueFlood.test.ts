@@ -1,9 +1,13 @@
 import { expect } from "chai";
-import { MICROS } from "../../../../../protocol/layer2/batches/batchRateLimiter";
+import { MICROS, WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
+import { ENTRY_WORK, workOfTransaction } from "../../../../../protocol/layer2/batches/work";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { OPTIONS, player, stakesOf } from "../../../../support/layer2/sequencer";
-import { DEFAULTS, SequencerScene, tally } from "../../../../support/layer2/sequencerScene";
+import { DEFAULTS, SequencerScene, burning, tally } from "../../../../support/layer2/sequencerScene";
 import { until } from "../../../../support/until";
+
+/** The `callGas` with which a forced settlement costs 50 ms. */
+const CALL_GAS = 50_000 * Number(WORK_RATES.gasPerMicro) - ENTRY_WORK - workOfTransaction("SessionSettle");
 
 describe("a sequencer whose queue is flooded", () => {
   let scene: SequencerScene;
@@ -19,10 +23,11 @@ describe("a sequencer whose queue is flooded", () => {
       2,
       {
         limits: { ...OPTIONS.limits, ageMs, ageBehindMs: ageMs },
+        callRules: burning,
         maxUnposted: DEFAULTS.maxUnposted,
         stakes: stakesOf({ 1: 1 }),
       },
-      1_000_000,
+      CALL_GAS,
     );
     const { chain } = scene;
     const session = await scene.table(0, 1, { moveSeconds: 60 });

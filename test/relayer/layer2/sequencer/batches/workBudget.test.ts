@@ -3,6 +3,12 @@ import type { RulesResult, RulesCall } from "../../../../../protocol/layer2/tran
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { signingOf } from "../../../../../protocol/layer2/transactions/signing";
 import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/batchRateLimiter";
+import {
+  ENTRY_WORK,
+  HEAVIEST_ENTRY_WORK,
+  HEAVIEST_MOVE_WORK,
+  workOfTransaction,
+} from "../../../../../protocol/layer2/batches/work";
 import { MAX_FORCED, workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";
@@ -58,7 +64,7 @@ describe("The sequencer under layer 1's clocks", () => {
     running = await start(chain, directory, {
       work: chain.terms,
       clock: { ...systemClock, monotonic: () => systemClock.monotonic() + 1_000 * Number(chain.ahead) },
-      limits: { ...OPTIONS.limits, ...workLimits(chain.terms), ageMs: 10, ageBehindMs: 10 },
+      limits: { ...OPTIONS.limits, ...workLimits(chain.terms), gasMargin: false, ageMs: 10, ageBehindMs: 10 },
       ...{ callRules, pollMs: 2, maxUnposted: 64, checkpointBytes: 1 },
       // No quota binds.
       quotas: { ...OPTIONS.quotas, burstSeconds: 3_600 },
@@ -147,7 +153,8 @@ describe("The sequencer under layer 1's clocks", () => {
     expect(await pay(STAKER)).to.equal("BUSY");
     expect(chain.latest.batch).to.equal(before);
     await postAll();
-    expect(chain.latest.batch.state.work - before.state.work).to.equal(BigInt(moves) * 1_000_000n);
+    const workPerMove = Number(chain.latest.batch.state.work - before.state.work) / moves;
+    expect(workPerMove - 1_000_000).to.be.within(workOfTransaction("SessionMove"), HEAVIEST_MOVE_WORK);
     await pass(1n);
     expect(await pay(FREE)).to.equal("taken");
   });
@@ -187,10 +194,12 @@ describe("The sequencer under layer 1's clocks", () => {
     for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });
     force({ kind: "Withdraw", from: balanceOf(FREE), amount: 7n, ...EXIT });
     await postAll();
-    expect(chain.latest.batch.state.work - before.work).to.equal(2_000n * 1_000_000n);
+    const settlements = 2_000 * (ENTRY_WORK + workOfTransaction("SessionSettle") + 1_000_000);
+    const exit = Number(chain.latest.batch.state.work - before.work) - settlements;
+    expect(exit).to.be.within(ENTRY_WORK + workOfTransaction("Withdraw"), HEAVIEST_ENTRY_WORK);
     expect(running.sequencer.state?.leaf(before.nextLeaf)).to.include({ kind: "Exit", amount: 7n });
 
-    // A checkpoint keeps the gas.
+    // A checkpoint keeps the work counter.
     await running.stop();
     await run();
     expect(running.sequencer.state?.engine.ledger.work).to.equal(chain.latest.batch.state.work);

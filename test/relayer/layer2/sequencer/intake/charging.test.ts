@@ -1,8 +1,20 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
+import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
+import { workOfChanges, workOfTransaction } from "../../../../../protocol/layer2/batches/work";
+import { encodeLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { WHOLE_CLOCK, chargeOf } from "../../../../../relayer/layer2/sequencer/quotas/costs";
 import { OPTIONS, accountOf, balanceOf, player, stakesOf } from "../../../../support/layer2/sequencer";
-import { DEFAULTS, GAME_ID, SequencerScene, counting, tally } from "../../../../support/layer2/sequencerScene";
+import {
+  DEFAULTS,
+  GAME_ID,
+  SCENE_LIMITS,
+  SequencerScene,
+  burning,
+  counting,
+  tally,
+} from "../../../../support/layer2/sequencerScene";
 import { Random } from "../../../../support/random";
 
 const HEAVY = 1_000_000;
@@ -27,11 +39,11 @@ describe("charging at the sequencer's intake", () => {
       attackers + 1,
       {
         stakes: stakesOf({ [staked]: 0.01 }),
-        callRules: (call) => {
+        callRules: (call, meter) => {
           const balance = scene.leaf(balanceOf(staked));
           if (call.call === "play")
             order.push(balance?.kind === "Balance" && balance.amount < 1_000_000n ? "after" : "before");
-          return counting(call);
+          return burning(call, meter);
         },
       },
       HEAVY,
@@ -41,16 +53,48 @@ describe("charging at the sequencer's intake", () => {
     await scene.pass(10);
     const attack = sessions.map((session, i) => scene.repeat(i, scene.moving(session), 12));
     expect(await scene.pay(staked)).to.equal("taken");
-    // The reserved move, and eight of 50 ms until the signer owes its burst of 200 ms.
+    // The reserved move, and seven of 63 ms until the signer owes its burst of 200 ms.
     expect(tally((await Promise.all(attack)).flat())).to.deep.equal({
-      taken: 9 * attackers,
-      RATE_LIMITED: 3 * attackers,
+      taken: 8 * attackers,
+      RATE_LIMITED: 4 * attackers,
     });
     expect(order.indexOf("after")).to.be.within(0, attackers);
   });
 
-  it("charges all gas that a game names, however little its calls use", async () => {
-    scene = await SequencerScene.open(2, {}, HEAVY);
+  it("charges a transfer for its signature and for the three leaves that it changes", async () => {
+    const quotas = { ...DEFAULTS.quotas, signerPercent: 0.2 };
+    scene = await SequencerScene.open(2, { quotas });
+    const leaves = [accountOf(0), balanceOf(0), balanceOf(1)];
+    const changes = leaves.map((index) => ({ index, before: undefined, after: encodeLeaf(scene.leaf(index)!) }));
+    const micros = chargeOf(WORK_RATES, "Transfer", workOfTransaction("Transfer") + workOfChanges(changes));
+    const burst = (quotas.burstSeconds * quotas.signerPercent * WHOLE_CLOCK) / 100;
+    const affordable = Math.ceil(burst / micros);
+    const codes: string[] = [];
+    for (let i = 0; i <= affordable; i++) codes.push(await scene.pay(0));
+    expect(tally(codes)).to.deep.equal({ taken: affordable, RATE_LIMITED: 1 });
+  });
+
+  it("charges a move for its posted gas limit, and not for the gas that its game names", async () => {
+    const callRules: typeof burning = (call, meter) => burning({ ...call, callGas: 340_000 }, meter);
+    scene = await SequencerScene.open(2, { callRules }, HEAVY);
+    const session = await scene.table(0, 1);
+    const codes: string[] = [];
+    for (let i = 0; i < 9; i++) codes.push(await scene.move(0, session));
+    // The reserved move, and seven of 32 ms until the signer has used its burst of 200 ms.
+    expect(tally(codes)).to.deep.equal({ taken: 1 + 7, RATE_LIMITED: 1 });
+  });
+
+  it("charges the sender of a rejected move for the gas that the rules have used", async () => {
+    scene = await SequencerScene.open(2, { callRules: burning }, HEAVY);
+    const session = await scene.table(0, 1);
+    const codes: string[] = [];
+    for (let i = 0; i < 5; i++) codes.push(await scene.send(0, scene.moving(session, new Uint8Array())));
+    // Four moves of 63 ms use the signer's burst of 200 ms.
+    expect(codes.indexOf("RATE_LIMITED")).to.equal(4);
+  });
+
+  it("charges all gas that a game names if it posts no gas limits, however little the calls use", async () => {
+    scene = await SequencerScene.open(2, { limits: { ...SCENE_LIMITS, gasMargin: false } }, HEAVY);
     const session = await scene.table(0, 1);
     const codes: string[] = [];
     for (let i = 0; i < 7; i++) codes.push(await scene.move(0, session));
@@ -60,9 +104,9 @@ describe("charging at the sequencer's intake", () => {
   it("gives other work of the process a turn after each heavy move", async () => {
     let turn = 0;
     const turns: number[] = [];
-    const callRules: typeof counting = (call) => {
+    const callRules: typeof burning = (call, meter) => {
       if (call.call === "play") turns.push(turn);
-      return counting(call);
+      return burning(call, meter);
     };
     scene = await SequencerScene.open(1, { quotas: OPTIONS.quotas, callRules }, HEAVY);
     const session = await scene.table(0, 0);
@@ -121,6 +165,7 @@ describe("charging at the sequencer's intake", () => {
     const options = {
       quotas: { ...DEFAULTS.quotas, signerPercent: 20, burstSeconds: 1 },
       mempool: { transactions: 20, bytes: 1e6 },
+      callRules: burning,
     };
     scene = await SequencerScene.open(4, options, HEAVY);
     const session = await scene.table(victim, 1, { moveSeconds: 60 });

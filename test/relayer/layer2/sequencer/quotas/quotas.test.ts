@@ -158,7 +158,7 @@ describe("quotas", () => {
   it("count a transaction by the time that it takes the executing thread", () => {
     expect(unitsOf("Transfer")).to.equal(1);
     expect(unitsOf("SessionMove")).to.be.closeTo(2.32, 0.01);
-    // A transfer is a sixteenth of 1,750 µs, and 20 million gas are a second.
-    expect(unitsOfGas(1_000_000n)).to.be.closeTo(50_000 / (1_750 / 16), 0.01);
+    // A transfer takes 110 µs, and 20 million gas take a second.
+    expect(unitsOfGas(1_000_000)).to.be.closeTo(50_000 / 110, 0.01);
   });
 });

@@ -1,21 +1,24 @@
 import { expect } from "chai";
 import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
+import { HEAVIEST_MOVE_WORK } from "../../../../../protocol/layer2/batches/work";
 import { WAITING, type SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { chargeOf } from "../../../../../relayer/layer2/sequencer/quotas/costs";
 import type { Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { Reservations, type Applicant } from "../../../../../relayer/layer2/sequencer/quotas/reservations";
 import { clientIp } from "../../../../../runtime/http/clientIp";
 import { gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
-const RATES = { ...WORK_RATES, segmentMicros: 8_000n };
+/** The time that remains for the call to the rules if the heaviest move is to cost 37.5 ms. */
+const CALL_MICROS = 37_500 - chargeOf(WORK_RATES, "SessionMove", HEAVIEST_MOVE_WORK);
 /** A game's leaf is its gas. Two moves of 37.5 ms in each half minute are 0.25 % of the clock. */
-const TABLE = runningSession(727_140);
+const TABLE = runningSession(Math.floor(CALL_MICROS * Number(WORK_RATES.gasPerMicro)));
 
 describe("reservations", () => {
   let reservations: Reservations;
   let tables: number;
 
   beforeEach(() => {
-    [reservations, tables] = [new Reservations(gameLeaf, RATES), 0];
+    [reservations, tables] = [new Reservations(gameLeaf, WORK_RATES), 0];
   });
 
   /** Opens tables until one is refused, each from a new address unless `applicant` names one; returns their number. */
