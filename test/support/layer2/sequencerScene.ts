@@ -256,7 +256,7 @@ export class SequencerScene {
   }
 
   /** A move at the first seat. */
-  moving(session: number, move = Uint8Array.of(1)): Transaction {
+  moving(session: number, move: Uint8Array = Uint8Array.of(1)): Transaction {
     return { kind: "SessionMove", session, player: 0, move };
   }
 

@@ -136,6 +136,8 @@ export class Layer1Process {
           origin: url,
           mode,
           batch: { ageMs },
+          // The players of a test send as fast as they can, and all from one IP address.
+          quotas: { signerPercent: 100, ipPercent: 100 },
           takeOver,
         },
       },
