@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { concat, getBytes, hexlify, toBeHex, zeroPadValue } from "ethers";
 import { isAdmitted } from "../../../protocol/game/purity";
 import { BigIntEvm } from "../../../sdk/rules/engine/bigIntEvm";
-import { WasmEvm, type WebAssemblyApi } from "../../../sdk/rules/engine/wasmEvm";
+import { WasmEvm, type AnalyzedCode, type WebAssemblyApi } from "../../../sdk/rules/engine/wasmEvm";
 import { createRulesEvm } from "../../../sdk/rules/evmRules";
 import { HOSTILE_CODES } from "../../support/games/gameRules";
 import { operationCount, scaled } from "../../support/operationCount";
@@ -80,6 +80,70 @@ describe("The EVM for rules", () => {
         expect(() => evm.run(assemble("0x01 TIMESTAMP"), DATA, CALL_GAS)).to.throw();
       }
     }
+  });
+
+  describe("with stored images", () => {
+    const SLOTS = 32;
+    const twin = new BigIntEvm();
+    let analyzer: WasmEvm;
+    let evm: WasmEvm;
+
+    beforeEach(async () => {
+      analyzer = await WasmEvm.create();
+      evm = await WasmEvm.create();
+    });
+
+    function stored(code: Uint8Array): AnalyzedCode {
+      const image = analyzer.imageOf(code).slice();
+      return { length: code.length, readInto: (target) => target.set(image) };
+    }
+
+    /** Jumps to the offset in its calldata. What follows repeats `pattern` up to the given length of the code. */
+    function jumping(pattern: string, length: number): Uint8Array {
+      const head = assemble("PUSH0 CALLDATALOAD JUMP");
+      const tail = assemble(pattern);
+      return Uint8Array.from({ length }, (_, at) => head[at] ?? tail[(at - head.length) % tail.length]!);
+    }
+
+    const offset = (to: number): Uint8Array => getBytes(toBeHex(to, 32));
+
+    it("fails a jump into the data of a PUSH, and allows a jump to a JUMPDEST", () => {
+      const code = stored(assemble("PUSH0 CALLDATALOAD JUMP 0x5b5b JUMPDEST STOP"));
+      const kinds = [4, 5, 6, 7, 8].map((to) => evm.run(code, offset(to), CALL_GAS).kind);
+      expect(kinds).to.deep.equal(["failed", "failed", "returned", "failed", "failed"]);
+    });
+
+    it("gives the results and gas of the plain EVM if longer and shorter code reuses a slot", () => {
+      // Each pattern has jump targets where the others have PUSH data, and its blocks cost another amount of gas.
+      const patterns = ["JUMPDEST STOP", "0x5b5b JUMPDEST PUSH0 STOP", "JUMPDEST 0x5b POP PUSH0 PUSH0 REVERT"];
+      const lengths = [24_576, 9, 300, 24_575, 4, 257, 8_000];
+      for (const [round, length] of lengths.entries()) {
+        const code = jumping(patterns[round % patterns.length]!, length);
+        const targets = [0, ...lengths].flatMap((near) => [-4, -3, -2, -1, 0, 3, 4, 5, 6].map((step) => near + step));
+        // Odd rounds analyze the code in place, so that both ways of loading follow each other.
+        const copies = Array.from({ length: SLOTS }, () => (round % 2 === 0 ? stored(code) : code.slice()));
+        for (const copy of copies) evm.run(copy, offset(0), CALL_GAS);
+        for (const to of targets.filter((each) => each >= 0)) {
+          const expected = twin.run(code, offset(to), CALL_GAS);
+          expect(evm.run(copies[0]!, offset(to), CALL_GAS), `round ${round}, offset ${to}`).to.deep.equal(expected);
+        }
+      }
+    });
+
+    it("loads an evicted contract again if the image that replaced it could not be read", () => {
+      const codes = Array.from({ length: SLOTS }, () => stored(assemble("0x01 PUSH0 RETURN")));
+      for (const code of codes) evm.run(code, DATA, CALL_GAS);
+      const readInto = (image: Uint8Array): void => {
+        image.fill(0xfe);
+        throw new RangeError("truncated");
+      };
+      expect(() => evm.run({ length: 100, readInto }, DATA, CALL_GAS)).to.throw(RangeError);
+      for (const code of codes) expect(evm.run(code, DATA, CALL_GAS).kind).to.equal("returned");
+    });
+
+    it("makes no image of code with a forbidden opcode", () => {
+      expect(() => analyzer.imageOf(assemble("0x01 TIMESTAMP"))).to.throw();
+    });
   });
 
   it("does not remember a block that an earlier call had too little gas to analyze", async () => {

@@ -3,9 +3,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { CodeCache } from "../../../../relayer/layer2/follower/codeCache";
+import { WasmEvm, type AnalyzedCode } from "../../../../sdk/rules/engine/wasmEvm";
+import { assemble } from "../../../support/assemble";
 import { Random } from "../../../support/random";
 
-const CODES = [24_576, 1, 300, 24_576, 7].map((length) => new Random(length).bytes(length));
+/** Each image is longer than its code, as those of the EVM are. */
+const IMAGES = [27_712, 66, 402, 27_711, 72].map((length) => new Random(length).bytes(length));
+const codeLengthOf = (image: Uint8Array): number => image.length - 65;
+
+function expectImage(code: AnalyzedCode | undefined, expected: Uint8Array): void {
+  const image = new Uint8Array(expected.length);
+  code?.readInto(image);
+  expect(code?.length).to.equal(codeLengthOf(expected));
+  expect(Buffer.compare(image, expected)).to.equal(0);
+}
 
 describe("CodeCache", () => {
   let directory: string;
@@ -14,21 +25,36 @@ describe("CodeCache", () => {
 
   function filled(place?: string): CodeCache {
     const cache = new CodeCache(place, 2);
-    for (const [address, code] of CODES.entries()) cache.set(`${address}`, code);
+    for (const [address, image] of IMAGES.entries()) cache.set(`${address}`, codeLengthOf(image), image);
     return cache;
   }
 
   it("returns every contract although only some fit in memory, and leaves no file behind", () => {
     const cache = filled(directory);
     for (const address of [0, 1, 2, 3, 4, 2, 0, 4, 1, 3]) {
-      expect(Uint8Array.from(cache.get(`${address}`) ?? [])).to.deep.equal(CODES[address]);
+      expectImage(cache.get(`${address}`), IMAGES[address]!);
     }
     expect([cache.get("unknown"), readdirSync(directory)]).to.deep.equal([undefined, []]);
   });
 
   it("drops the overflow if it has no directory, or cannot write to it", () => {
     for (const cache of [filled(), filled(join(directory, "missing"))]) {
-      expect([cache.get("0"), cache.get("4")]).to.deep.equal([undefined, CODES[4]]);
+      expect(cache.get("0")).to.equal(undefined);
+      expectImage(cache.get("4"), IMAGES[4]!);
+    }
+  });
+
+  it("runs each contract from memory or from the file after the EVM has reused its slot", async () => {
+    const evm = await WasmEvm.create();
+    const cache = new CodeCache(directory, 8);
+    const numbers = Array.from({ length: 45 }, (_, number) => number);
+    for (const number of numbers) {
+      const code = assemble(`${"JUMPDEST ".repeat(number)} CODESIZE PUSH0 MSTORE8 0x01 PUSH0 RETURN`);
+      cache.set(`${number}`, code.length, evm.imageOf(code));
+    }
+    for (const number of [...numbers, ...numbers.toReversed()]) {
+      const { output } = evm.run(cache.get(`${number}`)!, new Uint8Array(), 1_000);
+      expect(output).to.deep.equal(Uint8Array.of(number + 7));
     }
   });
 });

@@ -4,11 +4,12 @@ import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { MemoryPages } from "../../../../protocol/layer2/ledger/pages";
 import { TREE_PAGE_SETS } from "../../../../protocol/layer2/ledger/tree";
 import { MemoryJournal } from "../../../../relayer/layer2/replica/journal";
-import { Replica } from "../../../../relayer/layer2/replica/replica";
-import { RecoveryThread, type ParallelRecovery } from "../../../../relayer/layer2/signatures/recoveryThread";
+import { Replica, type InvalidSegment, type Verdict } from "../../../../relayer/layer2/replica/replica";
+import type { SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
+import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
 import { digests } from "../../../support/layer2/ledger";
 import { ScriptedBatches, type ScriptedBatch } from "../../../support/layer2/scriptedBatches";
-import { codeOf } from "../../../support/expectError";
+import { codeOf, errorOf } from "../../../support/expectError";
 
 const NO_STATE = new Uint8Array(32);
 const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
@@ -44,29 +45,7 @@ describe("a replica", () => {
     expect(hadTurn).to.equal(true);
   });
 
-  it("executes with the signers that another thread recovers, and hashes in the meantime", async () => {
-    const batches = await ScriptedBatches.of(10, 3);
-    const { crypto, first } = batches;
-    const following = (recovery: ParallelRecovery): Promise<string> => {
-      const replica = batches.replica({ ledger: new Ledger(crypto) }, new MemoryJournal(first), recovery);
-      return batches.follow(replica, 3n).then(
-        () => "true",
-        (error: Error) => error.message,
-      );
-    };
-    expect(await following({ recover: () => new Uint8Array(20).fill(7) })).to.equal("batch 1 was found false");
-    const hadWork: boolean[] = [];
-    const recover: ParallelRecovery["recover"] = (digest, signature, meanwhile) => {
-      hadWork.push(meanwhile());
-      return crypto.recover(digest, signature);
-    };
-    expect(await following({ recover })).to.equal("true");
-    expect(hadWork).to.include(true);
-    const thread = new RecoveryThread(crypto);
-    expect(await following(thread).finally(() => thread.close())).to.equal("true");
-  });
-
-  it("proves the first invalid segment against the state before it, although it has executed the next one", async () => {
+  it("proves the first invalid segment against the state before it", async () => {
     const { crypto, first, made } = await ScriptedBatches.of(12, 1);
     const [batch] = made as [ScriptedBatch];
     for (const invalid of batch.segments.keys()) {
@@ -81,18 +60,93 @@ describe("a replica", () => {
     }
   });
 
-  it("reports a failure to execute a segment only if the segment before it is valid", async () => {
-    const { crypto, first, made } = await ScriptedBatches.of(13, 1);
-    const [batch] = made as [ScriptedBatch];
-    // The first segment has only deposits, so this fails in the second.
-    const recovery = { recover: () => expect.fail("unavailable") };
-    const replica = new Replica(
-      { ledger: new Ledger(crypto), crypto, digests, rules, recovery },
-      new MemoryJournal(first),
-    );
-    const segments = batch.segments.map((each) => ({ ...each, claimed: NO_STATE }));
-    expect(await replica.apply({ ...batch, segments }, batch.inputs)).to.nested.include({ "proof.segment": 0 });
-    expect(await replica.apply(batch, batch.inputs).catch((error: Error) => error.message)).to.equal("unavailable");
-    expect(replica.ledger.state().hash).to.deep.equal(stateHash(crypto, first.batch.state));
+  describe("that verifies signatures in another thread", () => {
+    let batches: ScriptedBatches;
+    /** Batch 1. Its first segment has only deposits, and the other two have transfers. */
+    let batch: ScriptedBatch;
+    let workers: SignatureWorkers;
+
+    before(async () => {
+      batches = await ScriptedBatches.of(10, 3);
+      batch = batches.made[0] as ScriptedBatch;
+      workers = new SignatureWorkers(1);
+    });
+    after(() => workers.close());
+
+    function replicaWith(recovery?: SignatureRecovery): Replica {
+      return batches.replica({ ledger: new Ledger(batches.crypto) }, new MemoryJournal(batches.first), recovery);
+    }
+
+    /** Changes the last signature of a segment. The claimed states stay those of a valid signature. */
+    function forgedAt(forged: number): ScriptedBatch {
+      const segments = batch.segments.map(({ body, claimed }, at) => ({
+        body: at === forged ? body.with(-1, (body.at(-1) as number) ^ 1) : body,
+        claimed,
+      }));
+      return { ...batch, segments };
+    }
+
+    function proofOf(verdict: Verdict): InvalidSegment {
+      return verdict.kind === "invalid" ? verdict.proof : expect.fail("an invalid batch was applied");
+    }
+
+    function expectNothingApplied(replica: Replica): void {
+      expect(replica.at.hash).to.equal(batches.first.hash);
+      expect(replica.ledger.state().hash).to.deep.equal(stateHash(batches.crypto, batches.first.batch.state));
+    }
+
+    it("applies valid batches without recovering a signer in its own thread", async () => {
+      const crypto = { ...batches.crypto, recover: () => expect.fail("a signer was recovered in this thread") };
+      const deps = { ledger: new Ledger(crypto), crypto, digests, rules, recovery: workers };
+      const replica = new Replica(deps, new MemoryJournal(batches.first));
+      await batches.follow(replica, 3n);
+      expect(replica.ledger.state().root).to.deep.equal(batches.at(3n).batch.state.root);
+    });
+
+    it("proves the segment with a forged signature, and leaves the ledger unchanged [WORK-5]", async () => {
+      for (const segment of [1, 2]) {
+        const replica = replicaWith(workers);
+        const proof = proofOf(await replica.apply(forgedAt(segment), batch.inputs));
+        expect(proof.segment).to.equal(segment);
+        expect(proof).to.deep.equal(proofOf(await replicaWith().apply(forgedAt(segment), batch.inputs)));
+        expectNothingApplied(replica);
+        await batches.follow(replica, 3n);
+      }
+    });
+
+    it("proves the segment with a forged signature if a later segment claims a wrong state [WORK-5]", async () => {
+      const segments = forgedAt(1).segments.map((each, at) => (at === 2 ? { ...each, claimed: NO_STATE } : each));
+      const replica = replicaWith(workers);
+      const proof = proofOf(await replica.apply({ ...batch, segments }, batch.inputs));
+      expect(proof.segment).to.equal(1);
+      expect(stateHash(batches.crypto, proof.before)).to.deep.equal(batch.segments[0]?.claimed);
+      expectNothingApplied(replica);
+    });
+
+    it("does not record a batch while its signatures are being verified [WORK-5]", async () => {
+      const latest: string[] = [];
+      const replica: Replica = replicaWith({
+        recover: async (items) => {
+          const signers = await workers.recover(items);
+          latest.push(replica.at.hash);
+          return signers;
+        },
+      });
+      await batches.follow(replica, 1n);
+      expect(latest).to.deep.equal([batches.first.hash]);
+    });
+
+    it("rejects and applies nothing if the thread has ended [WORK-5]", async () => {
+      const ended = new SignatureWorkers(1);
+      await ended.close();
+      const replica = replicaWith(ended);
+      await errorOf(replica.apply(batch, batch.inputs), Error);
+      expectNothingApplied(replica);
+    });
+
+    it("does not find a valid batch invalid if the thread returns wrong signers", async () => {
+      const replica = replicaWith({ recover: async (items) => items.map(() => new Uint8Array(20).fill(7)) });
+      expect((await replica.apply(batch, batch.inputs)).kind).to.equal("applied");
+    });
   });
 });
