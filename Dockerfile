@@ -5,9 +5,11 @@ FROM node:26.13.1-trixie-slim AS base
 
 FROM base AS build
 WORKDIR /source
+RUN apt-get update && apt-get install -y --no-install-recommends g++ make python3 && rm -r /var/lib/apt/lists/*
 COPY package.json package-lock.json .npmrc ./
-# No install scripts are needed. On ARM, secp256k1 has no prebuilt binary, so its slower JavaScript fallback is used.
-RUN npm ci --ignore-scripts
+# Only secp256k1 needs its install script. It has no prebuilt binary for ARM, so the script compiles one there, with the
+# Node.js headers of this image.
+RUN npm ci --ignore-scripts && npm_config_nodedir=/usr/local npm rebuild secp256k1
 COPY tsconfig.json CHANGELOG.md LICENSE ./
 COPY protocol protocol
 COPY sdk sdk
@@ -43,6 +45,8 @@ CMD ["proxy", "--config", "/config/site.yaml"]
 FROM runtime AS programs
 ENV HEALTH_PORT=7400
 COPY --from=build /app .
+# A follower is too slow without the native secp256k1, whose install script succeeds even if the compiler fails.
+RUN node -e 'require("secp256k1/bindings.js")'
 # Relative paths in the configuration are resolved against its directory, so the keys and data are mounted in /config.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config
 USER node

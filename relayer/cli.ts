@@ -29,7 +29,7 @@ async function run(config: RelayerConfig): Promise<number> {
   });
 }
 
-async function doctor(config: RelayerConfig): Promise<number> {
+async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<number> {
   const { diagnose, reportFindings } = await import("./app/doctor/doctor");
   const warnings = [...(await import("./app/doctor/providerWarnings")).providerWarnings(config.chains)];
   const keys: KeyOptions = {
@@ -40,7 +40,11 @@ async function doctor(config: RelayerConfig): Promise<number> {
   warnings.push(...(await (await import("./app/hardForks")).forkWarnings(config.chains, signal)));
   const { logDatabaseWarnings } = await import("./app/doctor/logDatabaseWarnings");
   warnings.push(...(await logDatabaseWarnings(config.rollup?.sequencer?.postgres)));
-  return reportFindings(await diagnose(config, keys, signal), warnings);
+  const findings = await diagnose(config, keys, signal);
+  if (skipsSpeedCheck) return reportFindings(findings, warnings);
+  const { speedFindings } = await import("./app/doctor/speedFindings");
+  const { measureMachine } = await import("./layer2/speed/measureMachine");
+  return reportFindings([...findings, ...(await speedFindings(config, measureMachine, signal))], warnings);
 }
 
 async function status(config: RelayerConfig): Promise<number> {
@@ -210,8 +214,13 @@ withConfig(
 withConfig(
   program
     .command("doctor")
-    .description("check the RPC endpoints, contracts, keys, peers and storage, and suggest a fix for each problem"),
-).action(async (options: { readonly config: string }) => exit(await doctor(configOf(options))));
+    .description(
+      "check the RPC endpoints, contracts, keys, peers, storage and speed, and suggest a fix for each problem",
+    )
+    .option("--skip-speed-check", "do not spend ten seconds on measuring whether this machine can follow the rollup"),
+).action(async (options: { readonly config: string; readonly skipSpeedCheck?: true }) =>
+  exit(await doctor(configOf(options), options.skipSpeedCheck === true)),
+);
 withConfig(
   program
     .command("status")

@@ -51,6 +51,16 @@ jobs:
           docker compose run --rm --workdir /etc/prometheus --entrypoint promtool prometheus check config prometheus.yml site.yml
           docker compose run --rm --workdir /etc/prometheus --entrypoint promtool prometheus test rules alerts.test.yml
 
+  # Only this platform compiles secp256k1. The build fails if the image cannot load it.
+  build-arm:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - run: docker build .
+
   scan-image:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

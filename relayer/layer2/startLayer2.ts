@@ -10,6 +10,7 @@ import { nodeRoutes } from "./peers/nodeRoutes";
 import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
 import { newProbeKey, ping } from "./probe/ping";
 import { ROLE_STATUS_PATH, RoleMonitor } from "./probe/roleMonitor";
+import { warnOfSlowRecovery } from "./signatures/slowRecoveryWarning";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
 import type { SocketServer } from "../../runtime/http/socketServer";
 import { forwardClients } from "./thread/forwardClients";
@@ -35,6 +36,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const served = { rollup: { chainId, rollup: address }, store, ...(snapshots && { snapshots }) };
   if (!followsRollup(config)) return { name: NAME, routes: (api) => nodeRoutes(api, served), run: async () => {} };
 
+  warnOfSlowRecovery(context.log);
   const { roles, api, peers } = config;
   const signers = context.signers.map((key) => key.address);
   const accounts = { signers, sender: context.txManagers.get(chainId)?.address };

@@ -2,17 +2,22 @@ import { writeFile } from "node:fs/promises";
 import { join, dirname } from "node:path";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ethers } from "hardhat";
+import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
+import type { MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
 import { addressesOf } from "../../tasks/openDeployment";
 import { heldBy } from "../../tasks/node/coreNode";
+import { openSession, type Session } from "../../tasks/session";
+import { register } from "../../tasks/validator/register";
+import { requireFastMachine } from "../../tasks/validator/speedCheck";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
-import { recordingSay, errorMessageOf, run, deployed } from "./support";
+import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */
 const [FIRST, CANDIDATE] = [3, 12];
@@ -94,6 +99,49 @@ describe("tasks of validators", () => {
       expect(await run(fixture.file, "validator:register", args)).to.deep.equal({ status: "candidate" });
       expect(await nodes.boundPosition(address)).to.equal(last + 1n);
       expect(await nodes.totalPrincipal()).to.equal(before + parseEther("100"));
+    });
+
+    describe("with a machine that needs 90% of its time to follow the rollup", () => {
+      const slow: MeasureMachine = async () => ({ share: 0.9, cores: 2, hasNativeRecovery: true });
+
+      /** A session of account 13 that treats the local deployment as one on a live chain, and records its output. */
+      async function sessionOn(
+        chainId: bigint,
+        { deployment }: ValidatorsFixture,
+        lines: string[] = [],
+      ): Promise<Session> {
+        const file = await writeDeploymentFile();
+        await fileDeploymentStore(file).save({ ...deployment.deploymentFile, chainId: String(chainId) });
+        const session = await openSession(hre, { deployment: file, from: "13", quiet: true });
+        return { ...session, chainId, live: true, say: (line) => void lines.push(line) };
+      }
+
+      it("fails on the mainnet before it sends a transaction", async () => {
+        const fixture = await loadFixture(running);
+        const { address, args } = await newcomer(fixture, 13);
+        const { position: _position, ...rest } = args;
+        const nonce = await ethers.provider.getTransactionCount(address);
+        const registering = register(
+          await sessionOn(56n, fixture),
+          { ...rest, maxCommission: "20", maxChange: "1" },
+          slow,
+        );
+        expect(await errorMessageOf(registering)).to.contain("90%");
+        expect(await ethers.provider.getTransactionCount(address)).to.equal(nonce);
+      });
+
+      it("only warns on the testnet", async () => {
+        const lines: string[] = [];
+        await requireFastMachine(await sessionOn(97n, await loadFixture(running), lines), {}, slow);
+        expect(lines.at(-1)).to.match(/^! .*90%/);
+      });
+
+      it("measures nothing with --skip-speed-check, or on a local chain", async () => {
+        const session = await sessionOn(56n, await loadFixture(running));
+        const unmeasured: MeasureMachine = () => expect.fail("the machine was measured");
+        await requireFastMachine(session, { skipSpeedCheck: true }, unmeasured);
+        await requireFastMachine({ ...session, live: false }, {}, unmeasured);
+      });
     });
 
     it("pledges nothing while a transaction waits, or if an older node may exist", async () => {

@@ -137,8 +137,9 @@ export function reportFindings(findings: readonly Finding[], warnings: readonly 
 export function renderFindings(findings: readonly Finding[]): string {
   const width = Math.max(...findings.map(({ subject }) => subject.length));
   return findings
-    .map(({ ok, subject, check, detail, remedy }) => {
-      const line = `${ok ? "✓" : "✗"} ${subject.padEnd(width)}  ${check}: ${detail}`;
+    .map(({ ok, isWarning, subject, check, detail, remedy }) => {
+      const passed = isWarning === true ? "!" : "✓";
+      const line = `${ok ? passed : "✗"} ${subject.padEnd(width)}  ${check}: ${detail}`;
       return remedy === undefined ? line : `${line}\n  ${" ".repeat(width)}  → ${remedy}`;
     })
     .join("\n");

@@ -1,11 +1,13 @@
 import { withoutCredentials } from "../../../runtime/log/log";
 import { describeError } from "../../../runtime/errors";
 
-/** Result of one check; failed checks have a `remedy`. */
+/** Result of one check; failed checks and warnings have a `remedy`. */
 export interface Finding {
   readonly subject: string;
   readonly check: string;
   readonly ok: boolean;
+  /** True if the check passed, but needs the operator's attention. */
+  readonly isWarning?: boolean;
   readonly detail: string;
   readonly remedy?: string;
 }
@@ -20,9 +22,13 @@ export async function find(subject: string, check: string, remedy: string, run: 
   try {
     return { subject, check, ok: true, detail: await run() };
   } catch (error) {
-    const detail = withoutCredentials(describeError(error));
-    return { subject, check, ok: false, detail, remedy };
+    return failedFinding(subject, check, remedy, error);
   }
+}
+
+/** Returns the result of a check that has thrown an error. */
+export function failedFinding(subject: string, check: string, remedy: string, error: unknown): Finding {
+  return { subject, check, ok: false, detail: withoutCredentials(describeError(error)), remedy };
 }
 
 /** Remedy for a deployment file that does not match its chain. */

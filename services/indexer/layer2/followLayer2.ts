@@ -4,6 +4,7 @@ import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { warnOfSlowRecovery } from "../../../relayer/layer2/signatures/slowRecoveryWarning";
 import { ReplicaFile } from "../../../relayer/layer2/replica/replicaFile";
 import type { ReplicaStorage } from "../../../relayer/layer2/replica/replicaStorage";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
@@ -34,6 +35,7 @@ export async function followLayer2(
   if (contracts.Rollup === undefined) return [];
   const { directory, pollMs } = config;
   const rollup = { chainId: BigInt(chainId), rollup: contracts.Rollup.address };
+  warnOfSlowRecovery(log);
   const crypto = await createLedgerCrypto();
   const file = new ReplicaFile({ directory, rollup, clock, crypto, provesFinal: false, cacheBytes: CACHE_BYTES });
   closables.unshift({ name: "replica", close: () => file.close() });

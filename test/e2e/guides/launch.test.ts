@@ -174,8 +174,9 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
       if (line.includes("site -- proxy")) edit("site.yaml", (text) => stringify({ ...(parse(text) as object), proxy }));
       const all = line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }];
       if (STAYS.test(line)) for (const more of all) terminals.set(`${line} ${more.OP}`, terminal(command, more));
-      else if (line.includes("validator:register")) await Promise.all(all.map((more) => run(command, more)));
-      else for (const more of all) await run(command, more);
+      else if (line.includes("validator:register")) {
+        await Promise.all(all.map((more) => run(`${command} --skip-speed-check`, more)));
+      } else for (const more of all) await run(command, more);
     }
     expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
     expect(await (await fetch(`http://127.0.0.1:${first + 9}/metrics`)).text()).to.contain("haproxy_frontend_status");

@@ -102,7 +102,7 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
       "Register and start the relayer",
     );
     await init(command);
-    await run(`${register} --yes`);
+    await run(`${register} --yes --skip-speed-check`);
     await (await registry.publishEpoch()).wait();
 
     relayer = terminal(start ?? "");
@@ -112,7 +112,7 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
       ...LONG_WAIT,
       details: log,
     });
-    const [findings, state] = await Promise.all([run(doctor ?? "", 1), run(status ?? "", 1)]);
+    const [findings, state] = await Promise.all([run(`${doctor} --skip-speed-check`, 1), run(status ?? "", 1)]);
     expect(findings.match(/(?<=^✗ )\w+/gm), findings).to.deep.equal(["quorum", "peers"]);
     expect(state.match(/^! .{10}/gm), state).to.deep.equal(["! the quorum"]);
 

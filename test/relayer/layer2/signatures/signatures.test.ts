@@ -1,12 +1,15 @@
 import { expect } from "chai";
 import { SigningKey, getBytes, hexlify, id, keccak256, toBeHex } from "ethers";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { AssumedSignatures } from "../../../../relayer/layer2/signatures/assumedSignatures";
 import { KnownSigners } from "../../../../relayer/layer2/signatures/knownSigners";
 import { createLedgerCrypto } from "../../../../relayer/layer2/signatures/ledgerCrypto";
-import { RecoveryThread } from "../../../../relayer/layer2/signatures/recoveryThread";
 import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedRecovery";
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
+import { warnOfSlowRecovery } from "../../../../relayer/layer2/signatures/slowRecoveryWarning";
+import { createLog } from "../../../../runtime/log/log";
+import { errorOf } from "../../../support/expectError";
 import { player, referenceCrypto as slow } from "../../../support/layer2/ledger";
 import { signCompact } from "../../../support/signCompact";
 
@@ -67,71 +70,73 @@ describe("signatures of the ledger", () => {
       asked.push(...items);
       return items.map(({ digest, signature }) => crypto.recover(digest, signature));
     };
-    const recoverOne: LedgerCrypto["recover"] = (digest, signature) => {
-      asked.push({ digest, signature });
-      return crypto.recover(digest, signature);
-    };
-    const { ofSequencer, ofFollower } = sharedRecovery({ recover }, { recover: recoverOne }, new KnownSigners(crypto));
+    const { ofSequencer, ofFollower } = sharedRecovery({ recover }, { recover }, new KnownSigners(crypto));
     const own = [itemOf(0), itemOf(1), broken()[0] as SignatureItem].map((item, i) =>
       i < 2 ? item : { ...item, digest: itemOf(2).digest },
     );
     await ofSequencer.recover(own);
     const [foreign, otherKey] = [itemOf(3), itemOf(1, player(4).key)];
-    const found = [foreign, own[0]!, otherKey, own[2]!].map(({ digest, signature }) =>
-      ofFollower.recover(digest, signature, () => false),
-    );
+    const found = await ofFollower.recover([foreign, own[0]!, otherKey, own[2]!]);
     expect(readable(found)).to.deep.equal([...[3, 0, 4].map((number) => hexlify(player(number).address)), undefined]);
     expect(asked).to.deep.equal([...own, foreign, otherKey]);
   });
 
-  describe("a recovery thread", () => {
-    const items = [...Array.from({ length: 6 }, (_, number) => itemOf(number)), ...broken()];
-    const expected = readable(items.map(({ digest, signature }) => slow.recover(digest, signature)));
-    let thread: RecoveryThread;
-    let ownRecoveries: number;
+  describe("AssumedSignatures", () => {
+    /** Enough signatures for two full jobs and a partial one. */
+    const COUNT = 70;
+    let items: readonly SignatureItem[];
+    let recovery: SignatureRecovery;
 
     before(async () => {
+      items = Array.from({ length: COUNT }, (_, number) => itemOf(number));
       const { recover } = await createLedgerCrypto();
-      thread = new RecoveryThread({ recover: (...given) => (ownRecoveries++, recover(...given)) });
+      recovery = { recover: async (some) => some.map(({ digest, signature }) => recover(digest, signature)) };
     });
-    beforeEach(() => (ownRecoveries = 0));
-    after(() => thread.close());
 
-    /** Recovers all items, each while the caller has this many steps of other work. */
-    function recoverAll(steps: number): (string | undefined)[] {
-      const recover = ({ digest, signature }: SignatureItem, left = steps) =>
-        thread.recover(digest, signature, () => left-- > 0);
-      return readable(items.map((item) => recover(item)));
+    function assuming(some: readonly SignatureItem[], verifier = recovery): AssumedSignatures {
+      const assumed = new AssumedSignatures(verifier);
+      const signers = Array.from({ length: 6 }, (_, number) => player(number).address);
+      for (const [number, { digest, signature }] of some.entries()) {
+        assumed.assume(digest, signature, signers[number % 6]!);
+      }
+      return assumed;
     }
 
-    it("does every recovery while the caller has other work", () => {
-      expect(recoverAll(5e9)).to.deep.equal(expected);
-      expect(ownRecoveries).to.equal(0);
-    });
-
-    it("gives the same signers whenever the caller's other work runs out", () => {
-      for (let steps = 0; steps < 100_000; steps = 2 * steps + 1) expect(recoverAll(steps)).to.deep.equal(expected);
-    });
-
-    it("gives the right signers after the caller's other work has thrown", () => {
-      let steps = 0;
-      const { digest, signature } = itemOf(9);
-      const failing = (): boolean => steps++ === 0 || expect.fail("damaged");
-      for (let attempt = 0; attempt < 20; attempt++, steps = 0) {
-        try {
-          thread.recover(digest, signature, failing);
-        } catch {
-          // The signature may still be in the mailbox.
-        }
-        expect(recoverAll(100)).to.deep.equal(expected);
+    it("resolves to true if every signature is its assumed signer's", async () => {
+      for (const count of [0, 1, 32, 33, COUNT]) {
+        expect(await assuming(items.slice(0, count)).areValid(), `${count}`).to.equal(true);
       }
     });
 
-    it("leaves every recovery to the caller once it has ended", async () => {
-      await thread.close();
-      expect(recoverAll(100)).to.deep.equal(expected);
-      expect(ownRecoveries).to.equal(items.length);
+    it("resolves to false if a signature in any job is by another signer or is malformed [WORK-5]", async () => {
+      for (const at of [0, 31, 32, 63, 64, COUNT - 1]) {
+        for (const wrong of [itemOf(at + 1), broken()[0]!]) {
+          expect(await assuming(items.with(at, wrong)).areValid(), `${at}`).to.equal(false);
+        }
+      }
     });
+
+    it("resolves to false if a job returns too few signers [WORK-5]", async () => {
+      const short: SignatureRecovery = { recover: (some) => recovery.recover(some.slice(0, -1)) };
+      expect(await assuming(items, short).areValid()).to.equal(false);
+    });
+
+    it("rejects if a job has failed before it is awaited [WORK-5]", async () => {
+      const failure = new Error("the thread has ended");
+      const assumed = assuming(items.slice(0, 32), { recover: () => Promise.reject(failure) });
+      await new Promise((resolve) => setImmediate(resolve));
+      expect(await errorOf(assumed.areValid(), Error)).to.equal(failure);
+    });
+  });
+
+  it("logs a warning only if the native library is missing", () => {
+    const lines: string[] = [];
+    const log = createLog({ operator: "test", level: "warn" }, { write: (line: string) => void lines.push(line) });
+    warnOfSlowRecovery(log, true);
+    expect(lines).to.deep.equal([]);
+    warnOfSlowRecovery(log, false);
+    expect(lines).to.have.length(1);
+    expect(lines[0]).to.contain("secp256k1");
   });
 
   it("hashes what ethers hashes", async () => {

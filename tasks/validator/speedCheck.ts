@@ -1,0 +1,46 @@
+import { createRequire } from "node:module";
+import { judgeMachine, type MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
+import type * as measureModule from "../../relayer/layer2/speed/measureMachine";
+import { openDeployment } from "../openDeployment";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+
+export interface SpeedArgs {
+  readonly skipSpeedCheck?: boolean;
+}
+
+/** Loads the measurement only when it is needed, so that other tasks start without the follower's code. */
+const measureThisMachine: MeasureMachine = (rates) => {
+  const load = createRequire(__filename);
+  const { measureMachine } = load("../../relayer/layer2/speed/measureMachine") as typeof measureModule;
+  return measureMachine(rates);
+};
+
+/**
+ * Measures this machine against the rollup's rates on chain, as the relayer's `doctor` does. Throws if it is too slow
+ * for the mainnet. Does nothing on a local chain or a chain without a rollup.
+ */
+export async function requireFastMachine(
+  session: Session,
+  { skipSpeedCheck }: SpeedArgs,
+  measure = measureThisMachine,
+): Promise<void> {
+  if (!session.live) return;
+  const { rollup } = await openDeployment(session);
+  if (rollup === undefined) return;
+  if (skipSpeedCheck === true) {
+    session.say(
+      "The speed check was skipped. If your relayer follows the rollup, run `relayer doctor` on its machine.",
+    );
+    return;
+  }
+  session.say("Measuring whether this machine can follow the rollup. This takes about ten seconds.");
+  const verdict = judgeMachine(await measure(await rollup.rollup.workRates()), session.chainId);
+  if (verdict.kind === "failure") {
+    throw new TaskError(
+      `Nothing was staked or registered. ${verdict.detail} ${verdict.remedy} If your relayer runs on another ` +
+        "machine or does not follow the rollup, add --skip-speed-check.",
+    );
+  }
+  session.say(verdict.kind === "passed" ? `  ${verdict.detail}` : `! ${verdict.detail} ${verdict.remedy}`);
+}
