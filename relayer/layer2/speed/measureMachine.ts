@@ -15,27 +15,30 @@ import { createLedgerCrypto, hasNativeRecovery } from "../signatures/ledgerCrypt
 import type { Machine } from "./judgeMachine";
 
 const DURATION_MS = 10_000;
-const SIGNATURES_IN_SAMPLE = 64;
-const SEGMENTS_IN_SAMPLE = 8;
+const SIGNATURES_IN_SAMPLE = 16;
 const ACCOUNTS = 4_096;
 /** The distance between the accounts of consecutive transfers. It is odd, so every account gets its turn. */
 const STRIDE = 1_657;
 
 const PUSH_MAX = `7f${"ff".repeat(32)}`;
 const PUSH_160_BITS = `73${"ff".repeat(19)}f1`;
-/** Loops of the instructions that are slowest for their gas: the pushed operands, and the repeated instructions. */
+/**
+ * The bytecode of rules that repeat the instructions that are slowest for their gas, for about 100,000 gas. They run to
+ * their end, because a call that runs out of gas is charged for instructions that it has not executed.
+ */
 const SLOWEST_RULES = [
   // PUSH2 0x34ff PUSH0 KECCAK256 POP
-  { operands: "", body: "6134ff5f2050" },
+  "6134ff5f2050".repeat(40),
   // DUP3 DUP3 DUP3 MULMOD POP
-  { operands: PUSH_160_BITS + PUSH_MAX + PUSH_MAX, body: "8282820950" },
+  PUSH_160_BITS + PUSH_MAX + PUSH_MAX + "8282820950".repeat(4_800),
   // DUP2 DUP2 EXP POP
-  { operands: PUSH_MAX + PUSH_MAX, body: "81810a50" },
+  PUSH_MAX + PUSH_MAX + "81810a50".repeat(60),
 ];
-/** The EVM charges a block's gas in advance, so a call would run out of gas early in a much longer loop. */
-const REPEATS_IN_LOOP = 16;
 
-/** Does a few milliseconds of one kind of work, and returns the microseconds that the batch rate limit charges for it. */
+/**
+ * Does one kind of work, and returns the microseconds that the batch rate limit charges for it. It takes only a few
+ * milliseconds, so that some samples are not interrupted even on a busy machine.
+ */
 type Load = () => number | Promise<number>;
 
 /**
@@ -61,11 +64,13 @@ export async function measureMachine(rates: WorkRates, durationMs = DURATION_MS)
 
 async function rulesLoads({ gasPerMicro }: WorkRates): Promise<readonly Load[]> {
   const evm = await WasmEvm.create();
-  return SLOWEST_RULES.map(({ operands, body }) => {
-    const start = (operands.length / 2).toString(16).padStart(2, "0");
-    // operands JUMPDEST body... PUSH1 start JUMP
-    const code = getBytes(`0x${operands}5b${body.repeat(REPEATS_IN_LOOP)}60${start}56`);
-    return () => evm.run(code, new Uint8Array(), MAX_CALL_GAS).gasUsed / Number(gasPerMicro);
+  return SLOWEST_RULES.map((hex) => {
+    const code = getBytes(`0x${hex}`);
+    return () => {
+      const { kind, gasUsed } = evm.run(code, new Uint8Array(), MAX_CALL_GAS);
+      if (kind !== "returned") fail("a call of the speed check did not return");
+      return gasUsed / Number(gasPerMicro);
+    };
   });
 }
 
@@ -79,7 +84,7 @@ function signatureLoad({ gasPerMicro }: WorkRates, crypto: LedgerCrypto): Load {
   };
 }
 
-/** Executes full segments of transfers between scattered accounts, and copies their changes to the final state. */
+/** Executes a full segment of transfers between scattered accounts, and copies its changes to the final state. */
 function segmentLoad({ gasPerMicro, segmentMicros }: WorkRates, crypto: LedgerCrypto): Load {
   const ledger = ledgerWithAccounts(crypto);
   const settled = ledgerWithAccounts(crypto);
@@ -87,18 +92,19 @@ function segmentLoad({ gasPerMicro, segmentMicros }: WorkRates, crypto: LedgerCr
   // As in a follower, this thread assumes the signatures, so the transfers need no real ones.
   const context = { time: 0n, queueTime: 0n, queueTo: 0n, movesHalt: NO_HALT, digests, crypto, assume: () => {} };
   const rules = { execute: () => fail("a transfer called a game's rules") };
-  const bodies = Array.from({ length: SEGMENTS_IN_SAMPLE }, (_, segment) => transfersOf(segment));
+  const bodies = Array.from({ length: ACCOUNTS / (2 * MAX_IN_SEGMENT) }, (_, segment) => transfersOf(segment));
+  let executed = 0;
   return async () => {
     const before = ledger.work;
-    for (const body of bodies) {
-      await runSegment(ledger, body, () => fail("no entry was queued"), context, rules);
-      const changed = [...ledger.commit(0n).leaves.keys()];
-      const { nextLeaf, queue, work } = ledger.state();
-      settled.revert({ leaves: new Map(changed.map((index) => [index, ledger.bytes(index)])), nextLeaf, queue, work });
-      settled.state();
-    }
-    if (ledger.work >= FORBIDDEN) fail("a transfer of the speed check was not applied");
-    return Number(BigInt(bodies.length) * segmentMicros + (ledger.work - before) / gasPerMicro);
+    const body = bodies[executed % bodies.length] as Uint8Array;
+    executed += 1;
+    await runSegment(ledger, body, () => fail("no entry was queued"), context, rules);
+    const changed = [...ledger.commit(0n).leaves.keys()];
+    const { nextLeaf, queue, work } = ledger.state();
+    if (work >= FORBIDDEN) fail("a transfer of the speed check was not applied");
+    settled.revert({ leaves: new Map(changed.map((index) => [index, ledger.bytes(index)])), nextLeaf, queue, work });
+    settled.state();
+    return Number(segmentMicros + (work - before) / gasPerMicro);
   };
 }
 

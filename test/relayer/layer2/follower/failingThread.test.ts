@@ -60,7 +60,7 @@ describe("a running follower whose signature thread fails", () => {
       await store.close();
       await endpoint.stop();
     }
-    // Batch 1 has only L1 queue entries, so batch 2 is the first with signatures.
-    expect(steps).to.deep.equal(["applied 1", "node: thread", "node: thread", "applied 2", "applied 3"]);
+    // Batch 3 is the first with signed transactions.
+    expect(steps).to.deep.equal(["applied 1", "applied 2", "node: thread", "node: thread", "applied 3"]);
   });
 });
