@@ -111,7 +111,7 @@ describe("tasks of validators", () => {
         lines: string[] = [],
       ): Promise<Session> {
         const file = await writeDeploymentFile();
-        await fileDeploymentStore(file).save({ ...deployment.deploymentFile, chainId: String(chainId) });
+        await fileDeploymentStore(file).save({ ...deployment.deploymentFile, chainId: Number(chainId) });
         const session = await openSession(hre, { deployment: file, from: "13", quiet: true });
         return { ...session, chainId, live: true, say: (line) => void lines.push(line) };
       }
