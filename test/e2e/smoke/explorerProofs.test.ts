@@ -15,6 +15,7 @@ import type {
 import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
 import type { BurstSenderMock } from "../../../typechain-types";
 import {
@@ -510,8 +511,9 @@ describe("Proofs in the browser", () => {
         const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;
         await mined(rollup.setMovesHalt(from, from + 3_600n));
         await home.node.rpc("evm_mine", [Number(from) + 1]);
-        const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
-        const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
+        await layer2.force(layer2.fixture.admin, encodeTransaction({ kind: "SessionTimeout", session: 6 }));
+        const bodies = [bodyOf(layer2, 1), bodyOf(layer2, 0), bodyOf(layer2, 0)];
+        const draft = await layer2.draft(bodies, { movesHalt: { from, to: from + 3_600n, before: 0n } });
         const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
         expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1, isProven: false });
         expect(await scene.indexer.get(`/batches/${lie.hash}`)).to.nested.include({

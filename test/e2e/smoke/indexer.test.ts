@@ -194,10 +194,10 @@ describe("The index", () => {
       (await indexer.get<Events>(`/events?${query}`)).rows.filter(({ chainId }) => chainId === 0).reverse();
     const all = await rows(`subject=batch:${hash}`);
     expect(all.map(({ args }) => args.result)).to.deep.equal([
-      "Applied",
-      "Applied",
-      "Applied",
       "WrongAmount",
+      "Applied",
+      "Applied",
+      "Applied",
       "Applied",
     ]);
     const owner = hexlify(player(2).address);
@@ -212,7 +212,7 @@ describe("The index", () => {
       "SessionJoin",
       "Withdraw",
     ]);
-    expect(await rows(`subject=session:${all[0]?.args.sessionId}`)).to.deep.equal(all.slice(0, 3));
+    expect(await rows(`subject=session:${all[1]?.args.sessionId}`)).to.deep.equal(all.slice(1, 4));
     const leaves = await indexer.get<api.Page<api.IndexedLeaf>>(`/addresses/${owner}/leaves`);
     expect(leaves.rows.map(({ kind, fields }) => [kind, fields.amount])).to.deep.equal([
       ["Exit", "30"],
