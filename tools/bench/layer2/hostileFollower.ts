@@ -19,7 +19,7 @@ import { makeAccounts } from "./transfers";
 // The follower that `worstSegments.ts` measures. It prints its `Times` as JSON.
 
 /** How often the follower executes all batches with a full cache. One more round comes first and fills the cache. */
-const ROUNDS = 6;
+const ROUNDS = 10;
 /** A cache that holds the whole state, in bytes. */
 export const AMPLE_CACHE_BYTES = 4e9;
 const ROLLUP = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
