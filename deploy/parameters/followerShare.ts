@@ -97,8 +97,8 @@ export function requireFollowable(
     throw new DeploymentError(
       `would let batches use ${share.toPrecision(3)} of a follower's time, according to ` +
         `tools/bench/results/layer2.json. The limit is ${MAX_SHARE}. ` +
-        `${part === "batch" || part === "blob" ? "Raise this rate" : "Use the benchmark's derivedRates"} in ` +
-        "protocol/layer2/batches/batchRateLimiter.ts.",
+        `${part === "batch" || part === "blob" ? "Raise this rate in" : "Copy the benchmark's derivedRates to"} ` +
+        "WORK_RATES in protocol/layer2/batches/batchRateLimiter.ts.",
       { key: `rates.${part}` },
     );
   }

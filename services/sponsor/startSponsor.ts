@@ -9,6 +9,8 @@ import { ReplicaFile } from "../../relayer/layer2/replica/replicaFile";
 import { KzgThreads } from "../../relayer/layer2/kzg/kzgThreads";
 import { RollupRunner } from "../../relayer/layer2/runFollower";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
+import { SignatureWorkers } from "../../relayer/layer2/signatures/signatureWorkers";
+import { warnOfSlowRecovery } from "../../relayer/layer2/signatures/slowRecoveryWarning";
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
@@ -119,19 +121,23 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
  * to operators who have no interest in this site.
  */
 async function openFollower(context: Context, reader: Reader, txManager: LeasedTxManager, closables: Closable[]) {
-  const { config, clock, store, peers } = context;
+  const { config, clock, store, peers, log } = context;
+  warnOfSlowRecovery(log);
   const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
   const [rollup, crypto] = [{ chainId, rollup: address }, await createLedgerCrypto()];
   const snapshots = snapshotFilesOf(config.rollup as RollupConfig);
   const cacheBytes = cacheMegabytes * 1_000_000;
   const storage = new ReplicaFile({ directory, rollup, clock, crypto, cacheBytes, provesFinal: true });
   const blobProver = new KzgThreads(1);
+  const recovery = new SignatureWorkers(1);
   closables.unshift(
+    { name: "signatures", close: () => recovery.close() },
     { name: "blobs", close: () => blobProver.close() },
     { name: "state", close: () => storage.close() },
   );
   return new RollupRunner({
     ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
+    recovery,
     ...(snapshots && { snapshots }),
     gateway: chainOf(config, chainId).gateway,
     peersListed: (signal) => peers.listed(signal),

@@ -20,11 +20,13 @@ export async function speedFindings(
   const { rollup } = config;
   if (rollup === undefined || !followsRollup(config) || isLocalChain(rollup.chainId)) return [];
   const chain = chainOf(config, rollup.chainId);
+  let remedy = `Check the RPC endpoints. ${wrongDeploymentHint(chain)}`;
   try {
     const rates = await new ChainAccess(chain).view(ROLLUP, rollup.address, "workRates", [], signal);
+    remedy = "Run doctor again, or add --skip-speed-check.";
     const { kind, ...texts } = judgeMachine(await measure(rates), rollup.chainId);
     return [{ subject: SUBJECT, check: CHECK, ok: kind !== "failure", isWarning: kind === "warning", ...texts }];
   } catch (error) {
-    return [failedFinding(SUBJECT, CHECK, `Check the RPC endpoints. ${wrongDeploymentHint(chain)}`, error)];
+    return [failedFinding(SUBJECT, CHECK, remedy, error)];
   }
 }

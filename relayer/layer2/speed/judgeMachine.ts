@@ -1,6 +1,6 @@
+import { isTestChain } from "../../../protocol/chains";
 import type { WorkRates } from "../../../protocol/layer2/batches/batchRateLimiter";
 
-const MAINNET = 56n;
 /** Above this percentage of its time, a follower needs longer to catch up after an outage than the outage lasted. */
 const WARNING_PERCENT = 50;
 /** Above this percentage of its time, a follower has no safe margin. */
@@ -27,12 +27,12 @@ export const INSTALL_NATIVE_RECOVERY =
   "Use the container image or a release archive, or install a C++ compiler, make and Python, and run npm ci again.";
 const USE_FASTER_MACHINE = "Stop other programs and measure again, or use a machine with a faster processor.";
 
-/** Decides whether a machine can follow the rollup of a chain. Outside the mainnet, a failure is only a warning. */
+/** Decides whether a machine can follow the rollup of a chain. On a test network, a failure is only a warning. */
 export function judgeMachine({ share, cores, hasNativeRecovery }: Machine, chainId: bigint): SpeedVerdict {
   const percent = Math.round(100 * share);
   const needs = `This machine needs ${percent}% of its time at the rollup's limit.`;
   const unsafe = (cause: string, remedy: string): SpeedVerdict => ({
-    kind: chainId === MAINNET ? "failure" : "warning",
+    kind: isTestChain(chainId) ? "warning" : "failure",
     detail: `${cause} A sequencer could post batches faster than this machine can safely check them.`,
     remedy,
   });

@@ -464,7 +464,9 @@ describe("The index of a whole home chain", () => {
       const { block } = deployment.deploymentFile.contracts.Rollup!;
       const at = BigInt((await ethers.provider.getBlock(block))!.timestamp);
       const beginning = {
-        ...{ number: 0n, parent: ZeroHash, state: { root: ZeroHash, nextLeaf: 1, queue: 0n, work: 0n } },
+        number: 0n,
+        parent: ZeroHash,
+        state: { root: ZeroHash, nextLeaf: 1, queue: 0n, work: 0n },
         ...{ time: at, queueTime: at, postedAt: at, blockNumber: BigInt(block) },
         ...{ poster: ZeroAddress, mode: 0, segments: 0, data: ZeroHash },
       };

@@ -96,7 +96,8 @@ export class ScriptedBatches {
     const batch = {
       ...parent.batch,
       ...{ number, time, queueTime: time, postedAt: time, blockNumber: number + 1n, segments: segments.length },
-      ...{ parent: Buffer.from(parent.hash.slice(2), "hex"), state: { root, nextLeaf, queue, work } },
+      parent: Buffer.from(parent.hash.slice(2), "hex"),
+      state: { root, nextLeaf, queue, work },
     };
     const inputs = { entries, movesHalt: NO_HALT };
     this.made.push({ batch, hash: hexlify(batchHash(crypto, batch)), segments, inputs });

@@ -43,13 +43,18 @@ const FILLER = new Random(7).bytes(1 << 20).map((byte) => [0, 1, 0x56, 0x57, 0x5
 
 /** What the segments of a batch are filled with. */
 export type Load =
-  | { readonly form: "posted" | "forced" | "rejected"; readonly kind: TransactionKind }
+  | { readonly form: "posted" | "light" | "forced" | "rejected"; readonly kind: TransactionKind }
   | { readonly form: "entry"; readonly kind: (typeof PLAIN_ENTRIES)[number] | "Malformed" }
   | { readonly form: "empty"; readonly kind: "segment" };
 
-/** Each transaction type as it is posted, forced, and forced but rejected, every other entry type, and no content. */
+/**
+ * Each transaction type as it is posted, forced, and forced but rejected, every other entry type, and no content. The
+ * light form of a type that calls rules is posted at a table with no wager and a state of one byte. It reads as many
+ * leaves as the heavy form, but pays for changing few of them.
+ */
 export const LOADS: readonly Load[] = [
   ...(["posted", "forced", "rejected"] as const).flatMap((form) => TRANSACTION_KINDS.map((kind) => ({ form, kind }))),
+  ...CALLING.map((kind) => ({ form: "light" as const, kind })),
   ...[...PLAIN_ENTRIES, "Malformed" as const].map((kind) => ({ form: "entry" as const, kind })),
   { form: "empty", kind: "segment" },
 ];
@@ -98,7 +103,11 @@ export class HostilePoster {
   /** Returns a segment that is filled with one load. */
   content(load: Load): Content {
     const isCalling = CALLING.some((kind) => kind === load.kind);
-    const maker = new Maker(this.random, { plant: (leaf) => this.plant(leaf, isCalling), peek: this.leaves.leaf });
+    const plant = (leaf: Leaf): number => {
+      const isLightened = load.form === "light" && leaf.kind === "Session";
+      return this.plant(isLightened ? { ...leaf, stake: 0n, state: Uint8Array.of(1) } : leaf, isCalling);
+    };
+    const maker = new Maker(this.random, { plant, peek: this.leaves.leaf });
     const consuming = (entries: readonly Uint8Array[]): Content => ({ body: Uint8Array.of(entries.length), entries });
     if (load.form === "empty") return consuming([]);
     if (load.form === "entry") return consuming(fill(load.kind).map(() => maker.entry(load.kind)));
@@ -107,7 +116,7 @@ export class HostilePoster {
     const transactions = fill(kind).map(() =>
       form === "rejected" ? this.rejected(maker, kind) : this.signed(maker.transaction(kind)),
     );
-    if (form === "posted") {
+    if (form === "posted" || form === "light") {
       return { body: new Uint8Array(Buffer.concat([Uint8Array.of(0), ...transactions])), entries: [] };
     }
     const queuedAt = contextOf(this.signers, this.accounts.digests).time - 100n;

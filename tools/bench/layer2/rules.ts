@@ -10,8 +10,13 @@ import { assemble } from "../../../test/support/assemble";
 
 const MAX_CODE_BYTES = 24_576;
 const GAS_PER_HASHED_WORD = 6;
-/** The number of measured calls of each loop. One more comes before them as a warm-up. */
-const CALLS = 20;
+/** The number of calls of each loop that find the slowest loops. */
+const FIRST_CALLS = 5;
+/** The number of loops that are then measured again, and the number of calls of each. */
+const SLOWEST_LOOPS = 6;
+const CALLS = 200;
+/** The number of measured first calls, each of which takes about a millisecond. */
+const COLD_CALLS = 10_000;
 /** How often a short loop repeats its body before it jumps back. */
 const SHORT_LOOP = 100;
 const MOVES = 50_000;
@@ -87,9 +92,10 @@ function timeMs(work: () => void): number {
  * Returns the mean time of each workload. The workloads are interleaved, so that a brief spike in load does not affect
  * all runs of one workload.
  */
-function meanMs(works: readonly (() => void)[]): readonly number[] {
-  const [, ...rounds] = Array.from({ length: 1 + CALLS }, () => works.map(timeMs));
-  return works.map((_, i) => rounds.reduce((sum, times) => sum + (times[i] as number), 0) / CALLS);
+function meanMs(works: readonly (() => void)[], calls: number): readonly number[] {
+  // The first round is a warm-up.
+  const [, ...rounds] = Array.from({ length: 1 + calls }, () => works.map(timeMs));
+  return works.map((_, i) => rounds.reduce((sum, times) => sum + (times[i] as number), 0) / calls);
 }
 
 /**
@@ -106,13 +112,23 @@ function worstLoop(evm: RulesEvm) {
   }
   const hashed = new Uint8Array(32 * Math.floor(MAX_CALL_GAS / GAS_PER_HASHED_WORD));
   // A block's gas is charged in advance, so a call to a long loop fails before it has executed what it paid for.
-  const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body, SHORT_LOOP));
-  const [nativeHashGasPerSecond, ...rates] = meanMs([
-    () => createHash("sha3-256").update(hashed).digest(),
-    ...codes.map((code) => () => evm.run(code, new Uint8Array(0), MAX_CALL_GAS)),
-  ]).map((ms) => Math.round((MAX_CALL_GAS / ms) * 1_000));
+  const loops = Object.entries(LOOPS).map(([name, [words, body]]) => {
+    const code = loopOf(words, body, SHORT_LOOP);
+    return { name, run: () => evm.run(code, new Uint8Array(0), MAX_CALL_GAS) };
+  });
+  const firstTimes = meanMs(
+    loops.map(({ run }) => run),
+    FIRST_CALLS,
+  );
+  const slowest = loops
+    .map((loop, i) => ({ ...loop, ms: firstTimes[i] as number }))
+    .sort((a, b) => b.ms - a.ms)
+    .slice(0, SLOWEST_LOOPS);
+  const hashNatively = () => createHash("sha3-256").update(hashed).digest();
+  const times = meanMs([hashNatively, ...slowest.map(({ run }) => run)], CALLS);
+  const [nativeHashGasPerSecond, ...rates] = times.map((ms) => Math.round((MAX_CALL_GAS / ms) * 1_000));
   const worst = Math.min(...rates);
-  return { rulesWorst: names[rates.indexOf(worst)], rulesWorstGasPerSecond: worst, nativeHashGasPerSecond };
+  return { rulesWorst: slowest[rates.indexOf(worst)]?.name, rulesWorstGasPerSecond: worst, nativeHashGasPerSecond };
 }
 
 /**
@@ -123,7 +139,7 @@ function worstLoop(evm: RulesEvm) {
 function firstCall(evm: RulesEvm): { readonly rulesLoadMs: number; readonly gasPerSecond: number } {
   const code = loopOf("", "JUMPDEST");
   const calls = [0, MAX_CODE_BYTES].map((gas) => () => evm.run(code.slice(), new Uint8Array(0), gas));
-  const [loadMs, callMs] = meanMs(calls) as [number, number];
+  const [loadMs, callMs] = meanMs(calls, COLD_CALLS) as [number, number];
   const gasPerSecond = Math.round((MAX_CODE_BYTES / (callMs - loadMs)) * 1_000);
   return { rulesLoadMs: Number(loadMs.toPrecision(2)), gasPerSecond };
 }

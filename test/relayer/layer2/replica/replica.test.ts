@@ -123,6 +123,15 @@ describe("a replica", () => {
       expectNothingApplied(replica);
     });
 
+    it("proves a wrong claim without a second execution if all signatures are valid", async () => {
+      const segments = batch.segments.map((each, at) => (at === 2 ? { ...each, claimed: NO_STATE } : each));
+      const crypto = { ...batches.crypto, recover: () => expect.fail("a signer was recovered in this thread") };
+      const deps = { ledger: new Ledger(crypto), crypto, digests, rules, recovery: workers };
+      const replica = new Replica(deps, new MemoryJournal(batches.first));
+      const proof = proofOf(await replica.apply({ ...batch, segments }, batch.inputs));
+      expect(proof).to.deep.equal(proofOf(await replicaWith().apply({ ...batch, segments }, batch.inputs)));
+    });
+
     it("does not record a batch while its signatures are being verified [WORK-5]", async () => {
       const latest: string[] = [];
       const replica: Replica = replicaWith({
