@@ -29,6 +29,9 @@ const POLL_MS = 100;
 /** Maximum time to wait for a batch to be posted. */
 const TIMEOUT_MS = 120_000;
 
+/** Rates that never bind, because this benchmark measures the relayer and not the batch rate limit. */
+const UNLIMITED = { ...PARAMS, rates: { ...PARAMS.rates, gasPerMicro: 1_000n } };
+
 type Mode = "calldata" | "blobs";
 
 /**
@@ -48,7 +51,7 @@ async function transfersPerSecond(mode: Mode): Promise<number> {
   const provider = providerAt(chain.endpoint.url);
   let sequencer: RelayerProcess | undefined;
   try {
-    const fixture = await deployRollupFrom(accountsOn(provider, 5), PARAMS);
+    const fixture = await deployRollupFrom(accountsOn(provider, 5), UNLIMITED);
     const layer2 = new Layer2(fixture);
     for (let i = 0; i < PLAYERS; i++) await layer2.deposit(i, 10n ** 12n);
     const requests = await signedRequests(getBytes(TypedDataEncoder.hashDomain(fixture.domain)));
