@@ -7,10 +7,9 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {GameCall} from "../game/libraries/GameCall.sol";
 import {Head, IRollup, WorkRates} from "./IRollup.sol";
 import {LedgerMeter} from "./libraries/LedgerMeter.sol";
-import {LedgerQueue} from "./libraries/LedgerQueue.sol";
 import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
 import {LedgerWork} from "./libraries/LedgerWork.sol";
-import {StoredL1QueueEntry, nextQueueHash} from "./types/Batch.sol";
+import {FORCED_ENTRY, StoredL1QueueEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title L1 queue
 /// @notice Queues deposits from the vault and forced transactions from anyone. Batches must consume these entries in
@@ -75,12 +74,7 @@ abstract contract L1Queue is IRollup, AccessManaged {
         if (transaction.length > MAX_FORCED_BYTES)
             revert ForcedTransactionTooLong(transaction.length, MAX_FORCED_BYTES);
         uint256 kind = _kindOf(transaction);
-        bytes memory entry = abi.encodePacked(
-            uint64(block.timestamp),
-            uint8(LedgerQueue.FORCED),
-            msg.sender,
-            transaction
-        );
+        bytes memory entry = abi.encodePacked(uint64(block.timestamp), uint8(FORCED_ENTRY), msg.sender, transaction);
         return _enqueue(entry, LedgerMeter.ofForced(kind), LedgerMeter.callsOf(kind));
     }
 

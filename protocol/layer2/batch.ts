@@ -9,7 +9,7 @@ export interface StateHeader {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
-  /** The total work that executing all segments so far has caused a follower (see `batches/work.ts`). */
+  /** The total work that executing all segments so far has caused a follower (see `work.ts`). */
   readonly work: bigint;
 }
 

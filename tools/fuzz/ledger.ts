@@ -9,8 +9,8 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
-import { PLAYERS, SegmentGenerator, type GeneratedSegment } from "../../test/support/layer2/segmentGenerator";
-import { bodyOf } from "../../test/support/layer2/segmentBody";
+import { PLAYERS, SegmentGenerator } from "../../test/support/layer2/segmentGenerator";
+import { bodyOf, type GeneratedSegment } from "../../test/support/layer2/segmentBody";
 import { traceSegment } from "../../test/support/layer2/tracedSegment";
 import { Twins } from "../../test/support/layer2/twins";
 import { Random } from "../../test/support/random";

@@ -37,12 +37,8 @@ import {
   sign,
   signInContext,
 } from "../../test/support/layer2/ledger";
-import {
-  PLAYERS,
-  SegmentGenerator,
-  scriptedGame,
-  type GeneratedSegment,
-} from "../../test/support/layer2/segmentGenerator";
+import type { GeneratedSegment } from "../../test/support/layer2/segmentBody";
+import { PLAYERS, SegmentGenerator, scriptedGame } from "../../test/support/layer2/segmentGenerator";
 import { lowestLimit, traceSegment } from "../../test/support/layer2/tracedSegment";
 import { Random } from "../../test/support/random";
 

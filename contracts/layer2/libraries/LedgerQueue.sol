@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {CompactSignature} from "../../crosschain/libraries/CompactSignature.sol";
+import {FORCED_ENTRY} from "../types/Batch.sol";
 import {LedgerAuthority} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
@@ -17,7 +18,7 @@ library LedgerQueue {
 
     uint256 internal constant DEPOSIT = 1;
     uint256 internal constant ITEM_DEPOSIT = 2;
-    uint256 internal constant FORCED = 3;
+    uint256 internal constant FORCED = FORCED_ENTRY;
     uint256 internal constant LIST_GAME = 4;
     uint256 internal constant ALLOW = 5;
     uint256 internal constant LIST_ITEM = 6;

@@ -52,6 +52,9 @@ struct BatchClaim {
     uint64 queueTime;
 }
 
+// The kind byte of an L1 queue entry that holds a forced transaction. `LedgerQueue` lists the other kinds.
+uint256 constant FORCED_ENTRY = 3;
+
 /// @notice What the rollup stores for an L1 queue entry. The entry's full bytes are in the `L1QueueEntryAdded` event.
 /// @param queueHash Head of the hash chain over all entries up to and including this one. See `nextQueueHash`.
 /// @param queuedAt Unix time at which the entry was queued. This is also the first field of the entry's bytes.

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { workOfTransaction } from "../../../protocol/layer2/work";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { orAborted } from "../../../runtime/async/abort";

@@ -4,7 +4,7 @@ import { SigningKey, concat, getBytes, id } from "ethers";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import type { WorkRates } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
-import { FORBIDDEN, workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN, workOfTransaction } from "../../../protocol/layer2/work";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { SIGNATURE_BYTES, TransactionDigests, encodeSigned } from "../../../protocol/layer2/transactions/transactions";

@@ -1,6 +1,6 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/work";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { deployFurnace } from "../../support/games/furnace";
 import { create, deployGames } from "../../support/contracts/gamesFixture";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { HDNodeWallet, Mnemonic, dataLength, type ContractTransactionResponse } from "ethers";
 import { ethers } from "hardhat";
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
-import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/layer2/work";
 import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { MICROS, MILLIS, charged, isWithinRateLimit } from "../../../protocol/layer2/batches/batchRateLimiter";

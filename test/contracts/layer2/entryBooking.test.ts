@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { MICROS, WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_ENTRY_WORK, workOfChanges } from "../../../protocol/layer2/batches/work";
+import { HEAVIEST_ENTRY_WORK, workOfChanges } from "../../../protocol/layer2/work";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { RulesCall, RulesResult } from "../../../protocol/layer2/transition/rulesCall";

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_ENTRY_WORK } from "../../../protocol/layer2/batches/work";
+import { HEAVIEST_ENTRY_WORK } from "../../../protocol/layer2/work";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
 import {
@@ -28,7 +28,13 @@ const PART_OF_BATCH = 1_000n;
 /** This rate rounds an entry's booking up to a multiple of 5 ms, so that 200 entries book whole seconds. */
 const SEGMENT_MICROS = 2_500n - ((SPARE / 2n + BigInt(HEAVIEST_ENTRY_WORK) + PART_OF_BATCH) % 2_500n);
 /** A call of rules takes a second, so that few entries are a flood. */
-const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: SEGMENT_MICROS, gasPerMicro: 1n };
+const RATES = {
+  ...PARAMS.rates,
+  batchMicros: 118_000n,
+  blobMicros: 10_000n,
+  segmentMicros: SEGMENT_MICROS,
+  gasPerMicro: 1n,
+};
 const TERMS = { ...PARAMS, rates: RATES, openSeconds: 60n, challengeSeconds: 20n };
 /** Microseconds of the queue's clock for an entry without a call, and for a call. */
 const ENTRY = SPARE + 2n * (BigInt(HEAVIEST_ENTRY_WORK) + SEGMENT_MICROS + PART_OF_BATCH);

@@ -8,7 +8,7 @@ import {
   encodeL1QueueEntry,
   type L1QueueEntry,
 } from "../../../protocol/layer2/transactions/l1QueueEntries";
-import { FORBIDDEN, HEAVIEST_ENTRY_WORK, HEAVIEST_MOVE_WORK } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN, HEAVIEST_ENTRY_WORK, HEAVIEST_MOVE_WORK } from "../../../protocol/layer2/work";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";

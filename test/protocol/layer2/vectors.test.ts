@@ -5,7 +5,7 @@ import { decodeLeaf, encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import {
   TRANSACTIONS,
   encodeTransaction,

@@ -14,7 +14,7 @@ import { forcedBytes, type L1QueueEntry } from "../../../protocol/layer2/transac
 import { Ledger, type Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import {
   TRANSACTIONS,

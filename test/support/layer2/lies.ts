@@ -2,7 +2,7 @@ import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import type { Leaf, LeafKind } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";

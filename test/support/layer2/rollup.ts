@@ -48,7 +48,7 @@ import { deploy, deployGatewayFrom } from "../contracts/crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "./ledger";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
-import { FORBIDDEN, type WrittenLeaf } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN, type WrittenLeaf } from "../../../protocol/layer2/work";
 import { signCompact } from "../signCompact";
 
 export const HOUR = 3_600n;

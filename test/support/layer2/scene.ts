@@ -1,7 +1,7 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes } from "ethers";
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import { NO_ADDRESS, RUNNING, type Leaf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";

@@ -30,6 +30,7 @@ import type { Random } from "../random";
 import { MAX_FILL_SECONDS } from "../../../protocol/layer2/transition/transfers";
 import { NEVER, OWNERS_KINDS, TIME, forcedIn, leafContextIn, player, zeros } from "./ledger";
 import { lowestLimit, type TracedCall, type TracedSegment } from "./tracedSegment";
+import type { GeneratedSegment } from "./segmentBody";
 
 /** Six players, each of whom can sign for its own accounts. */
 export const PLAYERS = Array.from({ length: 6 }, (_, number) => player(number));
@@ -72,22 +73,6 @@ export function scriptedGame(rules: Uint8Array): GeneratedGame {
     return Uint8Array.from([...deeds, ...shares.flatMap((part) => [part >> 8, part & 255])]);
   };
   return { rules, players: 2, setup: script, move: script };
-}
-
-/** Parts of a segment, so that a failing one can be reduced. */
-export interface GeneratedSegment {
-  /** Number of entries that the segment claims to consume. */
-  readonly wanted: number;
-  readonly entries: readonly Uint8Array[];
-  /** Transactions with their signatures; the last one may be arbitrary bytes. */
-  readonly parts: readonly Uint8Array[];
-  readonly time: bigint;
-  readonly queueTime: bigint;
-  readonly movesHalt: Halt;
-  /** Number of available entries that the batch leaves for later. */
-  readonly leftBehind: number;
-  /** Whether the forbidden bit is set before the segment. By default, it is cleared. */
-  readonly startsForbidden?: boolean;
 }
 
 /** The highest gas limit that a prefix can express. */

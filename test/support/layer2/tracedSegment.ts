@@ -6,8 +6,7 @@ import type { BatchContext } from "../../../protocol/layer2/transition/authority
 import type { RulesCall, RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 import { setForbidden } from "./ledger";
-import { bodyOf } from "./segmentBody";
-import type { GeneratedSegment } from "./segmentGenerator";
+import { bodyOf, type GeneratedSegment } from "./segmentBody";
 
 export type Cryptography = Pick<BatchContext, "digests" | "crypto">;
 

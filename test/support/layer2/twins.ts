@@ -1,6 +1,6 @@
 import { getBytes, hexlify, type Addressable } from "ethers";
 import { ethers, network } from "hardhat";
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
@@ -8,7 +8,8 @@ import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";
 import { deployPureRules } from "../games/pureRules";
-import { sampleGame, scriptedGame, type GeneratedGame, type GeneratedSegment } from "./segmentGenerator";
+import type { GeneratedSegment } from "./segmentBody";
+import { sampleGame, scriptedGame, type GeneratedGame } from "./segmentGenerator";
 import { traceSegment, type Cryptography, type TracedCall } from "./tracedSegment";
 import { variantsOf } from "./variants";
 import { deployVerifier, verifierCall } from "./verifierCall";

@@ -1,4 +1,4 @@
-import { FORBIDDEN } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../protocol/layer2/work";
 import { NO_ADDRESS, WAITING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";

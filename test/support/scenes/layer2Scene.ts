@@ -39,7 +39,7 @@ export async function withScene(
   const chain = new MemoryChain();
   fund(chain, 3, funds);
   const rules = new Uint8Array(20).fill(9);
-  chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0, callGas: 1_000_000 } as never);
+  chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0, callGas: 100_000 } as never);
   const running = await start(chain, newDirectory(), { callRules, ...options });
   const app = fastify();
   app.setErrorHandler((error, _request, reply) => {

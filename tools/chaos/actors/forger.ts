@@ -6,7 +6,7 @@ import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/layer2/batch";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/batchRateLimiter";
-import { FORBIDDEN, workOfTransaction } from "../../../protocol/layer2/batches/work";
+import { FORBIDDEN, workOfTransaction } from "../../../protocol/layer2/work";
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";
 
 /**

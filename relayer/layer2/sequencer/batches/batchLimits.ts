@@ -1,7 +1,7 @@
 import { MAX_SEGMENT_BODY, type PostedSegment } from "../../../../protocol/layer2/batch";
 import { MAX_BLOB_BODY, SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
-import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
+import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/work";
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { DataRoute } from "../../../config/config";
 import type { Engine } from "../execution/engine";

@@ -8,7 +8,7 @@ import {
   type RateLimitState,
   type RateLimitParams,
 } from "../../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
+import { HEAVIEST_ENTRY_WORK } from "../../../../protocol/layer2/work";
 import type { Engine, SealedBatch } from "../execution/engine";
 import type { SettledWork } from "../sequencerPorts";
 import { entriesFor } from "./batchLimits";

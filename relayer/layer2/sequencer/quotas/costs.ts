@@ -1,6 +1,6 @@
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
 import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
-import { workOfTransaction } from "../../../../protocol/layer2/batches/work";
+import { workOfTransaction } from "../../../../protocol/layer2/work";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 
 /** Full capacity of the L1 batch rate limit, in microseconds of work per second. */

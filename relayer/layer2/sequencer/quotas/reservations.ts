@@ -1,5 +1,5 @@
 import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_MOVE_WORK } from "../../../../protocol/layer2/batches/work";
+import { HEAVIEST_MOVE_WORK } from "../../../../protocol/layer2/work";
 import { RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { subscriberOf } from "../../../../runtime/http/clientIp";
 import type { Change } from "../execution/draft";

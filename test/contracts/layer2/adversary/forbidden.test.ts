@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MAX_CALL_GAS } from "../../../../protocol/game/gameCall";
-import { FORBIDDEN } from "../../../../protocol/layer2/batches/work";
+import { FORBIDDEN } from "../../../../protocol/layer2/work";
 import { TREE_CAPACITY } from "../../../../protocol/layer2/ledger/ledgerView";
 import { limitedTo, LIMIT_STEP, SCOPE, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";

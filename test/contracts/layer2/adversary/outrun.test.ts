@@ -4,7 +4,7 @@ import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
 import { MICROS, charged, isWithinRateLimit } from "../../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_MOVE_WORK, workOfChanges, workOfTransaction } from "../../../../protocol/layer2/batches/work";
+import { HEAVIEST_MOVE_WORK, workOfChanges, workOfTransaction } from "../../../../protocol/layer2/work";
 import { deployFurnace } from "../../../support/games/furnace";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 import { RATES, SESSION, callRules, furnaceScene, moving } from "../../../support/layer2/furnaceScene";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import { BatchReplay } from "../../../../protocol/layer2/batches/batchReplay";
-import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../../protocol/layer2/batches/work";
+import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../../protocol/layer2/work";
 import { encodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import {
   LIMIT_STEP,
@@ -145,9 +145,13 @@ describe("the work counter, in Solidity and in TypeScript", () => {
       expect(move).to.deep.include({ changed: [NEXT], stepWork: SIGNED_WORK + callGasOf(scene) });
       return move.work;
     };
+    const workOfLeaf = (bytes: number) =>
+      workOfChanges([{ index: NEXT, before: undefined, after: new Uint8Array(bytes) }]);
+    const growth = workOfLeaf(200) - workOfLeaf(10);
+    expect(growth).to.be.at.least(190);
     const short = await workOfMove(10);
-    expect(await workOfMove(200)).to.equal(short + 190);
-    expect(await workOfMove(10)).to.equal(short + 190);
+    expect(await workOfMove(200)).to.equal(short + growth);
+    expect(await workOfMove(10)).to.equal(short + growth);
     expect(await workOfMove(10)).to.equal(short);
     // In this state `outcome` reverts, so the settlement refunds the wagers and removes the session.
     const refund = await measure(scene, [scene.signed(settleOf())]);

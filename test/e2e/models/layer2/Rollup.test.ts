@@ -25,7 +25,7 @@ import {
   type StateStruct,
 } from "../../../support/layer2/rollup";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../../protocol/layer2/batches/queueHash";
-import { ENTRY_WORK } from "../../../../protocol/layer2/batches/work";
+import { ENTRY_WORK } from "../../../../protocol/layer2/work";
 
 const OPERATIONS = 1_200;
 const SEEDS = [1, 2, 3, 4];

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { MICROS, WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
-import { ENTRY_WORK, workOfTransaction } from "../../../../../protocol/layer2/batches/work";
+import { ENTRY_WORK, workOfTransaction } from "../../../../../protocol/layer2/work";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { OPTIONS, player, stakesOf } from "../../../../support/layer2/sequencer";
 import { DEFAULTS, SequencerScene, burning, tally } from "../../../../support/layer2/sequencerScene";

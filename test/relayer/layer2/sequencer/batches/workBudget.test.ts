@@ -8,7 +8,7 @@ import {
   HEAVIEST_ENTRY_WORK,
   HEAVIEST_MOVE_WORK,
   workOfTransaction,
-} from "../../../../../protocol/layer2/batches/work";
+} from "../../../../../protocol/layer2/work";
 import { MAX_FORCED, workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ENTRY_WORK } from "../../../../../protocol/layer2/batches/work";
+import { ENTRY_WORK } from "../../../../../protocol/layer2/work";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import {
   LIMIT_STEP,

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
 import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
-import { workOfChanges, workOfTransaction } from "../../../../../protocol/layer2/batches/work";
+import { workOfChanges, workOfTransaction } from "../../../../../protocol/layer2/work";
 import { encodeLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { WHOLE_CLOCK, chargeOf } from "../../../../../relayer/layer2/sequencer/quotas/costs";
@@ -53,10 +53,10 @@ describe("charging at the sequencer's intake", () => {
     await scene.pass(10);
     const attack = sessions.map((session, i) => scene.repeat(i, scene.moving(session), 12));
     expect(await scene.pay(staked)).to.equal("taken");
-    // The reserved move, and seven of 63 ms until the signer owes its burst of 200 ms.
+    // The reserved move, and five of 84 ms until the signer owes its burst of 200 ms.
     expect(tally((await Promise.all(attack)).flat())).to.deep.equal({
-      taken: 8 * attackers,
-      RATE_LIMITED: 4 * attackers,
+      taken: 6 * attackers,
+      RATE_LIMITED: 6 * attackers,
     });
     expect(order.indexOf("after")).to.be.within(0, attackers);
   });
@@ -80,8 +80,8 @@ describe("charging at the sequencer's intake", () => {
     const session = await scene.table(0, 1);
     const codes: string[] = [];
     for (let i = 0; i < 9; i++) codes.push(await scene.move(0, session));
-    // The reserved move, and seven of 32 ms until the signer has used its burst of 200 ms.
-    expect(tally(codes)).to.deep.equal({ taken: 1 + 7, RATE_LIMITED: 1 });
+    // The reserved move, and five of 43 ms until the signer has used its burst of 200 ms.
+    expect(tally(codes)).to.deep.equal({ taken: 1 + 5, RATE_LIMITED: 3 });
   });
 
   it("charges the sender of a rejected move for the gas that the rules have used", async () => {
@@ -89,8 +89,8 @@ describe("charging at the sequencer's intake", () => {
     const session = await scene.table(0, 1);
     const codes: string[] = [];
     for (let i = 0; i < 5; i++) codes.push(await scene.send(0, scene.moving(session, new Uint8Array())));
-    // Four moves of 63 ms use the signer's burst of 200 ms.
-    expect(codes.indexOf("RATE_LIMITED")).to.equal(4);
+    // Three moves of 84 ms use the signer's burst of 200 ms.
+    expect(codes.indexOf("RATE_LIMITED")).to.equal(3);
   });
 
   it("charges all gas that a game names if it posts no gas limits, however little the calls use", async () => {
@@ -98,7 +98,7 @@ describe("charging at the sequencer's intake", () => {
     const session = await scene.table(0, 1);
     const codes: string[] = [];
     for (let i = 0; i < 7; i++) codes.push(await scene.move(0, session));
-    expect(tally(codes)).to.deep.equal({ taken: 1 + 4, RATE_LIMITED: 2 });
+    expect(tally(codes)).to.deep.equal({ taken: 1 + 3, RATE_LIMITED: 3 });
   });
 
   it("gives other work of the process a turn after each heavy move", async () => {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
-import { HEAVIEST_MOVE_WORK } from "../../../../../protocol/layer2/batches/work";
+import { HEAVIEST_MOVE_WORK } from "../../../../../protocol/layer2/work";
 import { WAITING, type SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { chargeOf } from "../../../../../relayer/layer2/sequencer/quotas/costs";
 import type { Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";

@@ -4,8 +4,6 @@
  * a game's rules adds its gas limit. Mirrors `contracts/layer2/libraries/LedgerWork.sol`.
  */
 
-import type { TransactionKind } from "../transactions/transactions";
-
 /**
  * The bit of the counter that marks a state as forbidden. The batch rate limit cannot pay for so much work, so a batch
  * whose execution sets this bit can only be posted with a false state, which can be disproven.
@@ -42,7 +40,7 @@ export const HEAVIEST_ENTRY_WORK = ENTRY_WORK + MANY_READS + MAX_LEAVES * (LEAF 
 export const HEAVIEST_MOVE_WORK = TRANSACTION + LEAF + MAX_LEVELS * NODE + MAX_SESSION_BYTES * BYTE;
 
 /** Returns the work of a transaction of this type, without its changed leaves and its calls to rules. */
-export function workOfTransaction(kind: TransactionKind): number {
+export function workOfTransaction(kind: string): number {
   return kind === "SessionJoin" || kind === "SessionTimeout" || kind === "ItemBuy" ? MANY_READS : TRANSACTION;
 }
 
