@@ -10,7 +10,7 @@ import { nodeRoutes } from "./peers/nodeRoutes";
 import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
 import { newProbeKey, ping } from "./probe/ping";
 import { ROLE_STATUS_PATH, RoleMonitor } from "./probe/roleMonitor";
-import { warnOfSlowRecovery } from "./signatures/slowRecoveryWarning";
+import { warnOfSlowRecovery } from "./speed/slowRecoveryWarning";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
 import type { SocketServer } from "../../runtime/http/socketServer";
 import { forwardClients } from "./thread/forwardClients";

@@ -10,7 +10,7 @@ import { KzgThreads } from "../../relayer/layer2/kzg/kzgThreads";
 import { RollupRunner } from "../../relayer/layer2/runFollower";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import { SignatureWorkers } from "../../relayer/layer2/signatures/signatureWorkers";
-import { warnOfSlowRecovery } from "../../relayer/layer2/signatures/slowRecoveryWarning";
+import { warnOfSlowRecovery } from "../../relayer/layer2/speed/slowRecoveryWarning";
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";

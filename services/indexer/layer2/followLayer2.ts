@@ -4,7 +4,7 @@ import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
-import { warnOfSlowRecovery } from "../../../relayer/layer2/signatures/slowRecoveryWarning";
+import { warnOfSlowRecovery } from "../../../relayer/layer2/speed/slowRecoveryWarning";
 import { ReplicaFile } from "../../../relayer/layer2/replica/replicaFile";
 import type { ReplicaStorage } from "../../../relayer/layer2/replica/replicaStorage";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";

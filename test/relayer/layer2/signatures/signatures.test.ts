@@ -7,7 +7,7 @@ import { createLedgerCrypto } from "../../../../relayer/layer2/signatures/ledger
 import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedRecovery";
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
-import { warnOfSlowRecovery } from "../../../../relayer/layer2/signatures/slowRecoveryWarning";
+import { warnOfSlowRecovery } from "../../../../relayer/layer2/speed/slowRecoveryWarning";
 import { createLog } from "../../../../runtime/log/log";
 import { errorOf } from "../../../support/expectError";
 import { player, referenceCrypto as slow } from "../../../support/layer2/ledger";

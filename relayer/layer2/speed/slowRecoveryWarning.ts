@@ -1,6 +1,6 @@
 import type { Log } from "../../../runtime/log/log";
-import { INSTALL_NATIVE_RECOVERY } from "../speed/judgeMachine";
-import { hasNativeRecovery } from "./ledgerCrypto";
+import { INSTALL_NATIVE_RECOVERY } from "./judgeMachine";
+import { hasNativeRecovery } from "../signatures/ledgerCrypto";
 
 /**
  * Logs a warning if this process recovers signers in JavaScript, which is about 40 times slower than the native library.
