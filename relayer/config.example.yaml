@@ -122,7 +122,7 @@ chains:
 #   # stopped, because the state is rebuilt at the next start.
 #   directory: data/rollup
 #   # Size of the in-memory cache for that state, in megabytes. 512 MB holds about one million accounts, or two
-#   # million if snapshots are disabled.
+#   # million if snapshots are disabled. The rest of the state overflows into a temporary file in `directory`.
 #   cacheMegabytes: 512
 #   # Directory for snapshots of the final state, from which new nodes start instead of executing all history. The two
 #   # newest are retained. Each process needs its own directory. If you set this to false, no snapshots are written,

@@ -33,15 +33,6 @@ export function segmentShare({ segmentMicros, gasPerMicro }: WorkRates, { micros
 }
 
 /**
- * Returns the largest share of a segment's charge for a follower whose cache holds a tenth of the state, or undefined if
- * it has not been measured. A deployment does not check this share, because validators must cache the whole state.
- */
-export function uncachedShare(rates: WorkRates, results: unknown): number | undefined {
-  const { data } = z.object({ uncachedSegments: SEGMENTS }).safeParse(results);
-  return data && Math.max(...Object.values(data.uncachedSegments).map((each) => segmentShare(rates, each)));
-}
-
-/**
  * Compares a follower's measured processing time with the time that the batch rate limit charges for the same work.
  * Returns the ratio of the two for each kind of work, or undefined if a measurement is missing.
  * @param results The results of `npm run bench -- layer2`.

@@ -16,9 +16,18 @@ export const ENTRY_WORK = 6_000;
  * The work of a transaction, without its changed leaves and its calls to rules. It covers a signature, reading leaves,
  * and loading the code of the rules.
  */
-const TRANSACTION = 4_400;
-/** The same for the types that read the most leaves: `SessionJoin`, `SessionTimeout` and `ItemBuy`. */
-const MANY_READS = 8_400;
+const TRANSACTION = 6_000;
+/** The same for the types that can read many leaves without changing them. */
+const MANY_READS = 10_000;
+const KINDS_WITH_MANY_READS: ReadonlySet<string> = new Set([
+  "SessionJoin",
+  "SessionTimeout",
+  "SessionSettle",
+  "GiveSeat",
+  "ItemTransfer",
+  "ItemOffer",
+  "ItemBuy",
+]);
 /** The work of storing a changed leaf. */
 const LEAF = 1_050;
 /** The work of each byte of a changed leaf. */
@@ -41,7 +50,7 @@ export const HEAVIEST_MOVE_WORK = TRANSACTION + LEAF + MAX_LEVELS * NODE + MAX_S
 
 /** Returns the work of a transaction of this type, without its changed leaves and its calls to rules. */
 export function workOfTransaction(kind: string): number {
-  return kind === "SessionJoin" || kind === "SessionTimeout" || kind === "ItemBuy" ? MANY_READS : TRANSACTION;
+  return KINDS_WITH_MANY_READS.has(kind) ? MANY_READS : TRANSACTION;
 }
 
 /** The encodings of a leaf before and after it was written. An empty leaf is undefined or has no bytes. */

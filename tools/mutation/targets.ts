@@ -7,6 +7,16 @@ const tests = (folder: string, names: string): string[] =>
 
 const POOL = ["staking/StakePool.sol", "staking/libraries/Accrual.sol", "staking/libraries/WeekHistory.sol"];
 
+/** Builds the paths of libraries in `contracts/layer2` from a space-separated list of names. */
+const layer2Libraries = (names: string): string[] => names.split(" ").map((name) => `layer2/libraries/${name}.sol`);
+
+const VERIFIER = { RollupVerifier: "layer2/RollupVerifier.sol" };
+const SESSION_EXECUTOR = { SessionExecutor: "layer2/SessionExecutor.sol" };
+const TRANSITION_TESTS = [
+  ...tests("layer2/ledger", "transfers items sales keys seats turns outages segments signatures work"),
+  ...tests("layer2", "vectors fullTree equivalence"),
+];
+
 /** The mutation testing targets: the contracts that hold value, and their arithmetic libraries. */
 export const TARGETS: readonly Target[] = [
   {
@@ -29,6 +39,31 @@ export const TARGETS: readonly Target[] = [
     sources: ["layer2/CertificateSlashing.sol", "layer2/libraries/BatchCertificate.sol"],
     contracts: { CertificateSlashing: "layer2/CertificateSlashing.sol", Rollup: "layer2/Rollup.sol" },
     tests: tests("layer2", "certificates"),
+  },
+  {
+    sources: [
+      "layer2/RollupVerifier.sol",
+      ...layer2Libraries("LedgerExecutor LedgerMeter LedgerQueue LedgerAccounts LedgerTransfers LedgerItems"),
+    ],
+    contracts: VERIFIER,
+    tests: TRANSITION_TESTS,
+  },
+  {
+    sources: ["layer2/SessionExecutor.sol", ...layer2Libraries("LedgerSeats LedgerTurns")],
+    contracts: SESSION_EXECUTOR,
+    tests: TRANSITION_TESTS,
+  },
+  {
+    sources: layer2Libraries(
+      "LedgerTransaction LedgerLeaves LedgerLeafContext LedgerAuthority LedgerResult LedgerWork",
+    ),
+    contracts: { ...VERIFIER, ...SESSION_EXECUTOR },
+    tests: TRANSITION_TESTS,
+  },
+  {
+    sources: layer2Libraries("LedgerTree"),
+    contracts: { ...VERIFIER, LedgerTreeMock: "mocks/LedgerTreeMock.sol" },
+    tests: tests("layer2", "tree vectors"),
   },
   {
     sources: [

@@ -143,7 +143,7 @@ function followerTables(layer2: Layer2): string {
     ]);
   const shares = Object.entries(layer2.followerShares);
   return [
-    `On ${layer2.machines.segments}, with the whole state in the cache, these segments take the largest share of their charge:`,
+    `On ${layer2.machines.segments}, these segments take the largest share of their charge:`,
     alignedTable(["Segment filled with", "Follower's time", "Charge", "Share"], segments),
     "The follower needs at most these shares of the charged time:",
     alignedTable(

@@ -10,7 +10,9 @@ type Rules is uint256;
 
 /// @title Calls to a game's rules contract with limited gas and return data
 /// @notice Calls a game's untrusted rules contract in such a way that it cannot make the caller revert. Each call
-/// receives exactly the game's `callGas`, and return data that is longer than the longest valid result is not copied.
+/// receives exactly the gas limit in its `Rules` value, which is the game's `callGas` unless a layer 2 batch has
+/// lowered it. Return data that is longer than the longest valid result is not copied.
+///
 /// If the rules contract reverts, runs out of gas, or returns anything other than the exact ABI encoding of a value
 /// within the limits, `ok` is false and the returned value is empty.
 ///

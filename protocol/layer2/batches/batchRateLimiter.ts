@@ -19,9 +19,9 @@ export interface WorkRates {
 }
 
 /**
- * The rates of every deployment. A validator with two cores of a 2.0 GHz Intel Xeon and the whole state in memory needs
- * at most half of the time that they charge, which `npm run bench -- layer2` measures. After changing them, run that
- * benchmark and `npm run snapshot -- gas capacity`.
+ * The rates of every deployment. A validator with two cores of a 2.0 GHz Intel Xeon needs at most half of the time that
+ * they charge, which `npm run bench -- layer2` measures. After changing them, run that benchmark and
+ * `npm run snapshot -- gas capacity`.
  */
 export const WORK_RATES: WorkRates = {
   batchMicros: 50_000n,

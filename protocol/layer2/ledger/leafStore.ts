@@ -1,11 +1,8 @@
-import { PAGE_BYTES, type Pages } from "./pages";
-
-const SLOTS_IN_PAGE = 64;
-const SLOT_BYTES = PAGE_BYTES / SLOTS_IN_PAGE;
+import { BOTTOM_PAGE_BYTES, HASHES_BYTES, NODES_IN_PAGE, SLOT_BYTES, editOrCreate, type Pages } from "./pages";
 
 /**
- * Stores the encoded leaves of the state tree by index. Short leaves share storage pages that are divided into
- * fixed-size slots. Each longer leaf, such as a game session, gets its own page.
+ * Stores the encoded leaves of the state tree by index. Short leaves are stored in fixed-size slots of the tree's
+ * bottom pages. Each longer leaf, such as a game session, gets its own page.
  */
 export class LeafStore {
   constructor(
@@ -15,21 +12,22 @@ export class LeafStore {
 
   /**
    * Returns an encoded leaf, or undefined if the leaf is empty. The result is a view of the store's own memory, so do
-   * not hold on to it across a call to `set`.
+   * not hold on to it across another call to the ledger.
    */
   get(index: number): Uint8Array | undefined {
-    const page = this.pages.read(Math.floor(index / SLOTS_IN_PAGE));
+    const page = this.pages.read(Math.floor(index / NODES_IN_PAGE));
     if (page === undefined) return undefined;
-    const start = (index % SLOTS_IN_PAGE) * SLOT_BYTES;
+    const start = slotOf(index);
     const length = page[start] as number;
     if (length === 0) return undefined;
     return length === LONG ? this.long.read(index) : page.subarray(start + 1, start + 1 + length);
   }
 
-  /** Returns the same as `get`, but the result stays valid after later calls to `set`. Do not modify it. */
+  /** Returns the same as `get`, but the result stays valid after later calls. Do not modify it. */
   keep(index: number): Uint8Array | undefined {
     const bytes = this.get(index);
-    // A long leaf needs no copy, because `set` replaces its page instead of editing it.
+    // A long leaf needs no copy, because `set` replaces its page instead of editing it. No valid leaf is as long as a
+    // bottom page, so a store never reuses its memory either.
     return bytes !== undefined && bytes.length < SLOT_BYTES ? bytes.slice() : bytes;
   }
 
@@ -38,23 +36,18 @@ export class LeafStore {
    * @param bytes The encoded leaf, or undefined to clear the leaf.
    */
   set(index: number, bytes: Uint8Array | undefined): void {
-    const page = this.page(Math.floor(index / SLOTS_IN_PAGE));
-    const start = (index % SLOTS_IN_PAGE) * SLOT_BYTES;
+    const page = editOrCreate(this.pages, Math.floor(index / NODES_IN_PAGE), BOTTOM_PAGE_BYTES);
+    const start = slotOf(index);
     const before = page[start];
     const isLong = bytes !== undefined && bytes.length >= SLOT_BYTES;
     page[start] = isLong ? LONG : (bytes?.length ?? 0);
     if (bytes !== undefined && !isLong) page.set(bytes, start + 1);
     if (isLong || before === LONG) this.long.put(index, isLong ? bytes.slice() : undefined);
   }
-
-  private page(number: number): Uint8Array {
-    const found = this.pages.edit(number);
-    if (found !== undefined) return found;
-    const page = new Uint8Array(PAGE_BYTES);
-    this.pages.put(number, page);
-    return page;
-  }
 }
+
+/** Returns the position of a leaf's slot within its page. */
+const slotOf = (index: number): number => HASHES_BYTES + (index % NODES_IN_PAGE) * SLOT_BYTES;
 
 /** A marker that replaces a slot's length byte when the leaf is stored in its own page. */
 const LONG = 255;

@@ -1,11 +1,5 @@
 import type { Pages } from "../../../protocol/layer2/ledger/pages";
-
-/** Persistent storage for pages, addressed by page set and page number. */
-export interface PageRows {
-  read(set: number, number: number): Uint8Array | undefined;
-  /** @param page The new contents, or undefined to delete the page. */
-  write(set: number, number: number, page: Uint8Array | undefined): void;
-}
+import { WRITTEN_AT_ONCE, type PageOverflow } from "./pageOverflow";
 
 /** A cached page. A page that does not exist is cached with empty `bytes`. */
 interface Frame {
@@ -20,12 +14,10 @@ interface Frame {
 const ABSENT = new Uint8Array();
 /** The memory overhead of a cached page in addition to its contents, in bytes. */
 const FRAME_BYTES = 250;
-/** The number of pages that `flush` writes before yielding to the event loop. */
-const WRITTEN_AT_ONCE = 128;
 
 /**
- * A size-limited, write-back cache of pages. A modified page is written to storage when it is evicted or when `flush`
- * is called.
+ * A size-limited, write-back cache of pages. Evicted pages go to an overflow file. Modified pages reach the database
+ * only when `flush` is called.
  */
 export class PageCache {
   private readonly sets = new Map<number, CachedPages>();
@@ -35,7 +27,7 @@ export class PageCache {
   private used = 0;
 
   constructor(
-    readonly rows: PageRows,
+    readonly overflow: PageOverflow,
     private readonly maxBytes: number,
   ) {}
 
@@ -50,28 +42,23 @@ export class PageCache {
     return set;
   }
 
-  /** Writes all modified pages to storage. No page may be modified until the promise resolves. */
+  /** Writes all modified pages to the database. No page may be modified until the promise resolves. */
   async flush(): Promise<void> {
     const changed = this.frames.filter(({ isChanged }) => isChanged);
     changed.sort((a, b) => a.set.id - b.set.id || a.number - b.number);
     for (const [index, frame] of changed.entries()) {
       if (index % WRITTEN_AT_ONCE === 0) await new Promise((resolve) => setImmediate(resolve));
-      this.write(frame);
+      // A read may have evicted the page meanwhile.
+      if (frame.isChanged) this.overflow.save(frame.set.id, frame.number, contentsOf(frame));
+      frame.isChanged = false;
     }
-  }
-
-  /**
-   * Discards all unwritten changes, so that this cache never writes them to storage. Do not use the cache afterwards.
-   */
-  abandon(): void {
-    for (const frame of this.frames) frame.isChanged = false;
+    await this.overflow.flush();
   }
 
   add(frame: Frame): void {
-    const size = sizeOf(frame.bytes);
-    while (this.frames.length > 0 && this.used + size > this.maxBytes) this.dropOne();
     this.frames.push(frame);
-    this.used += size;
+    this.used += sizeOf(frame.bytes);
+    this.shrink(frame);
   }
 
   /** Replaces the bytes of a page. */
@@ -79,32 +66,34 @@ export class PageCache {
     this.used += bytes.length - frame.bytes.length;
     frame.bytes = bytes;
     frame.isChanged = true;
+    this.shrink(frame);
+  }
+
+  /** Evicts pages until the cache is within its limit, but never the page that is being accessed. */
+  private shrink(accessed: Frame): void {
+    while (this.frames.length > 1 && this.used > this.maxBytes) this.dropOne(accessed);
   }
 
   /** Evicts the next page that has not been accessed since the previous scan (the clock algorithm). */
-  private dropOne(): void {
+  private dropOne(accessed: Frame): void {
     for (;;) {
       if (this.hand >= this.frames.length) this.hand = 0;
       const frame = this.frames[this.hand] as Frame;
-      if (!frame.isUsed) break;
+      if (!frame.isUsed && frame !== accessed) break;
       frame.isUsed = false;
       this.hand += 1;
     }
     const frame = this.frames[this.hand] as Frame;
-    this.write(frame);
+    this.overflow.evict(frame.set.id, frame.number, contentsOf(frame), frame.isChanged);
+    frame.isChanged = false;
     frame.set.forget(frame.number);
     this.used -= sizeOf(frame.bytes);
     const last = this.frames.pop() as Frame;
     if (last !== frame) this.frames[this.hand] = last;
   }
-
-  private write(frame: Frame): void {
-    if (!frame.isChanged) return;
-    this.rows.write(frame.set.id, frame.number, frame.bytes.length === 0 ? undefined : frame.bytes);
-    frame.isChanged = false;
-  }
 }
 
+const contentsOf = ({ bytes }: Frame): Uint8Array | undefined => (bytes.length === 0 ? undefined : bytes);
 const sizeOf = (bytes: Uint8Array): number => bytes.length + FRAME_BYTES;
 
 /** A set of pages in the cache. */
@@ -117,8 +106,7 @@ class CachedPages implements Pages {
   ) {}
 
   read(number: number): Uint8Array | undefined {
-    const { bytes } = this.frame(number);
-    return bytes.length === 0 ? undefined : bytes;
+    return contentsOf(this.frame(number));
   }
 
   edit(number: number): Uint8Array | undefined {
@@ -142,10 +130,10 @@ class CachedPages implements Pages {
       found.isUsed = true;
       return found;
     }
-    const bytes = this.cache.rows.read(this.id, number) ?? ABSENT;
+    const bytes = this.cache.overflow.read(this.id, number) ?? ABSENT;
     const frame = { set: this, number, bytes, isChanged: false, isUsed: true };
-    this.cache.add(frame);
     this.frames[number] = frame;
+    this.cache.add(frame);
     return frame;
   }
 }

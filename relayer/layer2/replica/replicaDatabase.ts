@@ -11,7 +11,7 @@ import { migrateSync, type StoreSchema } from "../../../runtime/sql/migrate";
 import { batchCodec } from "./batchJson";
 import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
-import type { PageRows } from "./pageCache";
+import type { PageRows } from "./pageOverflow";
 import type { KnownBatch } from "./knownBatch";
 
 /** The names of the files in a replica's directory. */
@@ -32,6 +32,8 @@ const SCHEMA: Omit<StoreSchema, "title"> = {
           strict`,
       ],
     },
+    // The layout of the pages has changed, so the follower rebuilds its state from a snapshot or from the chain.
+    { name: "3.0", statements: ["delete from pages", "delete from batches"] },
   ],
 };
 const BUSY_TIMEOUT_MS = 50;
@@ -227,7 +229,7 @@ export class ReplicaDatabase implements PageRows {
   }
 
   private run<Result>(work: () => Result): Result {
-    if (this.isClosed) throw new Error("cannot use the layer 2 state database, because it has already been closed");
+    if (this.isClosed) throw closedDatabase();
     // After a failure, SQLite may have ended the transaction and would then autocommit each further write.
     if (this.failure !== undefined) throw this.failure;
     try {
@@ -237,6 +239,10 @@ export class ReplicaDatabase implements PageRows {
     }
   }
 }
+
+/** Creates the error for any use of a replica's state after it has been closed. */
+export const closedDatabase = (): Error =>
+  new Error("cannot use the layer 2 state database, because it has already been closed");
 
 /**
  * Rolls back and closes a database. Without the rollback, its transaction would stay open until all of its prepared

@@ -7,8 +7,9 @@ import { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import { undoBatch, type Journal } from "./journal";
 import { PageCache } from "./pageCache";
+import { PageOverflow } from "./pageOverflow";
 import type { KnownBatch } from "./knownBatch";
-import { ReplicaDatabase, type OwnCheckpoints } from "./replicaDatabase";
+import { ReplicaDatabase, closedDatabase, type OwnCheckpoints } from "./replicaDatabase";
 import type { Ledgers, ReplicaStorage } from "./replicaStorage";
 
 /** The minimum time between two saves. After a crash, the batches since the last save are executed again. */
@@ -49,7 +50,7 @@ export class ReplicaFile implements ReplicaStorage {
    */
   constructor(private readonly options: ReplicaFileOptions) {
     this.database = ReplicaDatabase.open(options.directory, options.rollup, options.checkpoints ?? new Checkpoints());
-    this.cache = new PageCache(this.database, options.cacheBytes);
+    this.cache = this.emptyCache();
   }
 
   /** The memory currently used by cached pages, in bytes. */
@@ -90,6 +91,7 @@ export class ReplicaFile implements ReplicaStorage {
 
   /** Closes the file. Batches that were not saved are executed again after the next start. */
   async close(): Promise<void> {
+    this.cache.overflow.close(closedDatabase());
     await this.database.close();
   }
 
@@ -97,13 +99,19 @@ export class ReplicaFile implements ReplicaStorage {
     return new FileJournal(this.database, () => this.cache.flush(), this.options.clock, first, last);
   }
 
+  private emptyCache(): PageCache {
+    const { directory, cacheBytes } = this.options;
+    return new PageCache(new PageOverflow(this.database, directory), cacheBytes);
+  }
+
   private ledgers(): Ledgers {
     const { database } = this;
-    const { provesFinal, crypto, cacheBytes } = this.options;
+    const { provesFinal, crypto } = this.options;
     if (!provesFinal) database.deletePages(FINAL_SETS);
     database.provesFinal = provesFinal;
-    this.cache.abandon();
-    const cache = (this.cache = new PageCache(database, cacheBytes));
+    this.cache.overflow.close(new Error("cannot use this layer 2 ledger, because its state has been opened again"));
+    const cache = this.emptyCache();
+    this.cache = cache;
     return {
       ledger: new Ledger(crypto, (set) => cache.open(set)),
       ...(provesFinal && { settled: new Ledger(crypto, (set) => cache.open(FINAL_SETS + set)) }),

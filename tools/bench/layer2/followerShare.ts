@@ -1,4 +1,7 @@
+import { fail } from "node:assert";
+import { zeroPadBytes } from "ethers";
 import { startAnvil } from "../../../devnet/nodes/nodes";
+import { encodeSegments } from "../../../protocol/layer2/batch";
 import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
@@ -7,24 +10,35 @@ import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
-import { Layer2, PARAMS, deployRollupFrom } from "../../../test/support/layer2/rollup";
+import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
 import { segmentOf } from "../../../test/support/layer2/ledger";
-import { followerShares, uncachedShare } from "../../../deploy/parameters/followerShare";
+import { followerShares } from "../../../deploy/parameters/followerShare";
 import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { accountsOn, providerAt } from "../../../test/support/localAccounts";
 
 const CHAIN_ID = 31_337;
 const BATCHES = 100;
 const BLOBS = 200;
+/** Nearly the 128 KB that BSC accepts in one transaction. */
+const CALLDATA_BYTES = 130_000;
 
 /** Measures a follower's fixed processing time per batch and per blob, excluding the time for their segments. */
 export async function followerParts(): Promise<Record<string, number>> {
   return { followerBatchMs: await batchMs(), followerBlobMs: blobMs() };
 }
 
+/** Posts a batch with one empty segment. Its calldata is padded, which the rate limit does not charge for. */
+async function postPadded(layer2: Layer2, { rollup, sequencer }: RollupFixture): Promise<void> {
+  const draft = await layer2.draft([segmentOf(0)]);
+  const call = await rollup.postBatch.populateTransaction(layer2.claimOf(draft), encodeSegments(draft.segments));
+  const transaction = await sequencer.sendTransaction({ to: call.to, data: zeroPadBytes(call.data, CALLDATA_BYTES) });
+  const receipt = (await transaction.wait()) ?? fail("the batch was not posted");
+  await layer2.recordBatch(draft, sequencer, receipt.blockNumber);
+}
+
 /**
- * Measures the milliseconds per batch to read and execute batches with one empty segment each, from a chain that runs
- * in a separate process.
+ * Measures the milliseconds per batch to read and execute batches with one empty segment and the most calldata each, from
+ * a chain that runs in a separate process.
  */
 async function batchMs(): Promise<number> {
   const node = await startAnvil({ chainId: CHAIN_ID });
@@ -35,7 +49,7 @@ async function batchMs(): Promise<number> {
   try {
     const fixture = await deployRollupFrom(accountsOn(provider, 5), PARAMS);
     const layer2 = new Layer2(fixture);
-    for (let i = 0; i < BATCHES; i++) await layer2.run([segmentOf(0)]);
+    for (let i = 0; i < BATCHES; i++) await postPadded(layer2, fixture);
     await node.rpc("anvil_mine", ["0x2"]);
     const runner = new RollupRunner({
       rollup: { chainId: BigInt(CHAIN_ID), rollup: (await fixture.rollup.getAddress()).toLowerCase() },
@@ -86,8 +100,6 @@ function blobMs(): number {
  */
 export function sharesOf(results: unknown): Readonly<Record<string, number>> | undefined {
   const shares = followerShares(WORK_RATES, results);
-  const uncached = uncachedShare(WORK_RATES, results);
-  if (shares === undefined || uncached === undefined) return undefined;
-  const parts = Object.entries({ ...shares, "uncached segment": uncached });
-  return Object.fromEntries(parts.map(([part, share]) => [part, Number(share.toPrecision(2))]));
+  if (shares === undefined) return undefined;
+  return Object.fromEntries(Object.entries(shares).map(([part, share]) => [part, Number(share.toPrecision(2))]));
 }

@@ -13,6 +13,7 @@ import {
   type TransactionKind,
   type TransactionOf,
 } from "../../../protocol/layer2/transactions/transactions";
+import { same } from "../../../protocol/layer2/transition/authority";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import type { KnownBatch } from "../../../relayer/layer2/replica/knownBatch";
@@ -40,6 +41,12 @@ const CALLING: readonly TransactionKind[] = ["SessionJoin", "SessionMove", "Sess
  * They are slow to analyze, because the processor cannot predict where a block ends.
  */
 const FILLER = new Random(7).bytes(1 << 20).map((byte) => [0, 1, 0x56, 0x57, 0x5b, 0x60, 0x80, 0xf3][byte & 7] ?? 0);
+
+/** Rules that return a state of one byte. */
+const LIGHT_RULES = {
+  address: getBytes("0x1111111111111111111111111111111111111105"),
+  code: "0x60205f52600160205260605ff3",
+};
 
 /** What the segments of a batch are filled with. */
 export type Load =
@@ -76,7 +83,9 @@ export interface HostileBatch extends PostedBatch {
  * most expensive response. It uses almost no gas, because the time for gas is measured separately.
  */
 export function hostileCodeAt(address: string): Uint8Array {
-  const rules = Object.values(HEAVY_RULES).find((each) => hexlify(each.address).endsWith(address.slice(-2)));
+  const rules = [...Object.values(HEAVY_RULES), LIGHT_RULES].find((each) =>
+    hexlify(each.address).endsWith(address.slice(-2)),
+  );
   const from = (Number(address.slice(0, 10)) * 7_919) % (FILLER.length - MAX_CODE_BYTES);
   const code = FILLER.slice(from, from + MAX_CODE_BYTES);
   code.set(getBytes((rules ?? fail("unknown rules")).code.replace(BURN, "5b".repeat(BURN.length / 2))));
@@ -103,10 +112,7 @@ export class HostilePoster {
   /** Returns a segment that is filled with one load. */
   content(load: Load): Content {
     const isCalling = CALLING.some((kind) => kind === load.kind);
-    const plant = (leaf: Leaf): number => {
-      const isLightened = load.form === "light" && leaf.kind === "Session";
-      return this.plant(isLightened ? { ...leaf, stake: 0n, state: Uint8Array.of(1) } : leaf, isCalling);
-    };
+    const plant = (leaf: Leaf): number => this.plant(load.form === "light" ? lightened(leaf) : leaf, isCalling);
     const maker = new Maker(this.random, { plant, peek: this.leaves.leaf });
     const consuming = (entries: readonly Uint8Array[]): Content => ({ body: Uint8Array.of(entries.length), entries });
     if (load.form === "empty") return consuming([]);
@@ -207,6 +213,13 @@ export class HostilePoster {
     }
     return index;
   }
+}
+
+/** Returns the form of a leaf with which a transaction changes the fewest leaves and bytes. */
+function lightened(leaf: Leaf): Leaf {
+  if (leaf.kind === "Session") return { ...leaf, stake: 0n, state: Uint8Array.of(1) };
+  const returnsLongState = leaf.kind === "Game" && same(leaf.rules, HEAVY_RULES.state.address);
+  return returnsLongState ? { ...leaf, rules: LIGHT_RULES.address } : leaf;
 }
 
 export function nameOf({ form, kind }: Load): string {

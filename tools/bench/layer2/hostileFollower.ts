@@ -16,12 +16,10 @@ import { RulesBookExecutor, type RulesExecutor } from "../../../sdk/rules/rulesE
 import { hostileCodeAt, type HostileBatch } from "./hostileBatches";
 import { makeAccounts } from "./transfers";
 
-// The follower that `worstSegments.ts` measures. It prints its `Times` as JSON.
+// The follower that `worstSegments.ts` measures. It prints the mean milliseconds of each batch as JSON.
 
-/** How often the follower executes all batches with a full cache. One more round comes first and fills the cache. */
+/** How often the follower executes all batches. One more round comes first and fills the caches. */
 const ROUNDS = 10;
-/** A cache that holds the whole state, in bytes. */
-export const AMPLE_CACHE_BYTES = 4e9;
 const ROLLUP = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
 
 export const WORKLOAD_FILE = "workload.bin";
@@ -29,14 +27,8 @@ export const WORKLOAD_FILE = "workload.bin";
 export interface Workload {
   readonly batches: readonly HostileBatch[];
   readonly rulesAddresses: readonly string[];
-  /** The size of a cache that holds only a part of the state, in bytes. */
-  readonly smallCacheBytes: number;
-}
-
-/** The mean milliseconds for each batch, with a cache that holds the whole state and with the small cache. */
-export interface Times {
-  readonly cached: readonly number[];
-  readonly uncached: readonly number[];
+  /** The size of the follower's cache, in bytes. */
+  readonly cacheBytes: number;
 }
 
 export function openState(
@@ -58,20 +50,16 @@ export async function hostileRules(addresses: readonly string[], directory: stri
   return new RulesBookExecutor(stored);
 }
 
-/**
- * Returns the mean milliseconds that a follower takes to execute each batch and to apply it to its final state.
- * @param warmUps The number of rounds that are not counted.
- */
+/** Returns the mean milliseconds that a follower takes to execute each batch and to apply it to its final state. */
 async function meanTimes(
   file: ReplicaFile,
   deps: Omit<ReplicaDeps, "ledger">,
   batches: readonly HostileBatch[],
-  { warmUps, rounds }: { readonly warmUps: number; readonly rounds: number },
 ): Promise<readonly number[]> {
   const { journal, ledger, settled = fail("the final state is missing") } = file.open() ?? fail("the state is missing");
   const replica = new Replica({ ...deps, ledger }, journal);
   const totals = batches.map(() => 0);
-  for (let round = -warmUps; round < rounds; round++) {
+  for (let round = 0; round <= ROUNDS; round++) {
     // The batches are never marked as final, so that each round can start from the same state.
     for (let number = replica.at.batch.number; number > 0n; number--) undoBatch(journal, number, settled);
     replica.rollBack(0n);
@@ -80,29 +68,23 @@ async function meanTimes(
       const { kind } = await replica.apply(posted, { entries: posted.entries, movesHalt: NO_HALT });
       if (kind !== "applied") fail("a valid batch was found invalid");
       redoBatch(journal, posted.batch.number, settled);
-      if (round >= 0) totals[i] = (totals[i] as number) + performance.now() - began;
+      if (round > 0) totals[i] = (totals[i] as number) + performance.now() - began;
     }
-    console.error(`followed round ${warmUps + round + 1} of ${warmUps + rounds}`);
+    console.error(`followed round ${round + 1} of ${ROUNDS + 1}`);
   }
-  return totals.map((total) => total / rounds);
+  return totals.map((total) => total / ROUNDS);
 }
 
-async function follow(directory: string): Promise<Times> {
+async function follow(directory: string): Promise<readonly number[]> {
   const workload = deserialize(readFileSync(join(directory, WORKLOAD_FILE))) as Workload;
   const { crypto, digests } = await makeAccounts(0, 1);
   const rules = await hostileRules(workload.rulesAddresses, directory);
   const recovery = SignatureWorkers.start(1);
-  const measure = async (cacheBytes: number, warmUps: number, rounds: number): Promise<readonly number[]> => {
-    const file = openState(directory, crypto, cacheBytes);
-    const deps = { crypto, digests, rules, recovery };
-    return meanTimes(file, deps, workload.batches, { warmUps, rounds }).finally(() => file.close());
-  };
+  const file = openState(directory, crypto, workload.cacheBytes);
   try {
-    const cached = await measure(AMPLE_CACHE_BYTES, 1, ROUNDS);
-    const uncached = await measure(workload.smallCacheBytes, 0, 1);
-    return { cached, uncached };
+    return await meanTimes(file, { crypto, digests, rules, recovery }, workload.batches);
   } finally {
-    await recovery.close();
+    await Promise.all([file.close(), recovery.close()]);
   }
 }
 

@@ -8,21 +8,16 @@ import { REPLICA_FILES } from "../../../relayer/layer2/replica/replicaDatabase";
 import { SHARE_OF_SAVING } from "../../../relayer/layer2/replica/replicaFile";
 import { NATIVE_PACKAGES } from "../../build/nativePackages";
 import { HostilePoster, LOADS, nameOf, type HostileBatch, type Load } from "./hostileBatches";
-import {
-  AMPLE_CACHE_BYTES,
-  WORKLOAD_FILE,
-  hostileRules,
-  openState,
-  type Times,
-  type Workload,
-} from "./hostileFollower";
+import { WORKLOAD_FILE, hostileRules, openState, type Workload } from "./hostileFollower";
 import { makeAccounts, openAccounts } from "./transfers";
 
 const ACCOUNTS = 1_000_000;
 const SEGMENTS_IN_BATCH = 64;
-/** The part of the stored state that fits in the small cache. */
+/** The size of the poster's cache, in bytes. It holds the whole state. */
+const AMPLE_CACHE_BYTES = 4e9;
+/** The part of the stored state that fits in the follower's cache. */
 const CACHED_SHARE = 0.1;
-/** The load of the first batch, which is not counted because it finds the small cache empty and has no pages to evict. */
+/** The load of the first batch, which is not counted because the rollback before it leaves its pages in the cache. */
 const FIRST_LOAD: Load = { form: "posted", kind: "Transfer" };
 
 /** Writes the follower's state and one batch of each load into a directory, and returns the batches. */
@@ -53,8 +48,8 @@ async function prepare(directory: string): Promise<readonly HostileBatch[]> {
   const withFinal = openState(directory, keys.crypto, AMPLE_CACHE_BYTES);
   await withFinal.open()?.journal.save();
   await withFinal.close();
-  const smallCacheBytes = CACHED_SHARE * statSync(join(directory, REPLICA_FILES.state)).size;
-  const workload: Workload = { batches, rulesAddresses: poster.rulesAddresses, smallCacheBytes };
+  const cacheBytes = CACHED_SHARE * statSync(join(directory, REPLICA_FILES.state)).size;
+  const workload: Workload = { batches, rulesAddresses: poster.rulesAddresses, cacheBytes };
   writeFileSync(join(directory, WORKLOAD_FILE), serialize(workload));
   console.log(`prepared ${batches.length} batches`);
   return batches;
@@ -64,7 +59,7 @@ async function prepare(directory: string): Promise<readonly HostileBatch[]> {
  * Runs the follower in a process of its own, so that the poster's data does not burden its garbage collector. It is
  * bundled, as a relayer is.
  */
-function timesIn(directory: string): Times {
+function timesIn(directory: string): readonly number[] {
   const outdir = resolve(__dirname, "../../../dist/bench");
   const entryPoints = {
     hostileFollower: require.resolve("./hostileFollower"),
@@ -74,30 +69,25 @@ function timesIn(directory: string): Times {
   buildSync({ entryPoints, outdir, bundle: true, platform: "node", external: [...NATIVE_PACKAGES], logLevel: "error" });
   const args = [join(outdir, "hostileFollower.js"), directory];
   const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
-  return JSON.parse(output) as Times;
+  return JSON.parse(output) as number[];
 }
 
 /**
  * Measures a follower's mean elapsed time for the slowest segment of each load, in microseconds, and the work that this
  * segment is charged for. The follower has a million accounts and also maintains the final state, as a validator does by
- * default. The times include the largest share that it spends on saving the state.
- *
- * For `worstSegments`, its cache holds the whole state. For `uncachedSegments`, it holds a tenth.
+ * default. Its cache holds a tenth of the state. The times include the largest share that it spends on saving the state.
  */
 export async function worstSegments(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "worst-segments-"));
   try {
     const [, ...batches] = await prepare(directory);
-    const { cached, uncached } = timesIn(directory);
-    const byLoad = ([, ...times]: readonly number[]) => {
-      const segments = LOADS.map((load, i) => {
-        const micros = (1_000 * (times[i] as number) * (1 + 1 / SHARE_OF_SAVING)) / SEGMENTS_IN_BATCH;
-        const work = (batches[i] as HostileBatch).work / SEGMENTS_IN_BATCH;
-        return [nameOf(load), { micros: Math.round(micros), work: Math.round(work) }] as const;
-      });
-      return Object.fromEntries(segments);
-    };
-    return { worstSegments: byLoad(cached), uncachedSegments: byLoad(uncached) };
+    const [, ...times] = timesIn(directory);
+    const segments = LOADS.map((load, i) => {
+      const micros = (1_000 * (times[i] as number) * (1 + 1 / SHARE_OF_SAVING)) / SEGMENTS_IN_BATCH;
+      const work = (batches[i] as HostileBatch).work / SEGMENTS_IN_BATCH;
+      return [nameOf(load), { micros: Math.round(micros), work: Math.round(work) }] as const;
+    });
+    return { worstSegments: Object.fromEntries(segments) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }

@@ -1,8 +1,7 @@
 import { expect } from "chai";
 import { stateHash } from "../../../../protocol/layer2/batch";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import { MemoryPages } from "../../../../protocol/layer2/ledger/pages";
-import { TREE_PAGE_SETS } from "../../../../protocol/layer2/ledger/tree";
+import { HASHES_BYTES, MemoryPages, SLOT_BYTES } from "../../../../protocol/layer2/ledger/pages";
 import { MemoryJournal } from "../../../../relayer/layer2/replica/journal";
 import { Replica, type InvalidSegment, type Verdict } from "../../../../relayer/layer2/replica/replica";
 import type { SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
@@ -18,12 +17,14 @@ describe("a replica", () => {
   it("finds no true batch false because its own leaves are damaged [FOLLOWER-7]", async () => {
     const batches = await ScriptedBatches.of(9, 6);
     const leaves = new MemoryPages();
-    const ledger = new Ledger(batches.crypto, (set) => (set === TREE_PAGE_SETS ? leaves : new MemoryPages()));
+    const ledger = new Ledger(batches.crypto, (set) => (set === 0 ? leaves : new MemoryPages()));
     const replica = batches.replica({ ledger }, new MemoryJournal(batches.first));
     await batches.follow(replica, 4n);
     // One bit of every leaf, near its end: of an amount, or of a nonce.
-    const page = leaves.edit(0) as Uint8Array;
-    for (let slot = 63; slot < page.length; slot += 63) page[slot + 25] = (page[slot + 25] as number) ^ 1;
+    for (let number = 0; leaves.read(number) !== undefined; number++) {
+      const page = leaves.edit(number) as Uint8Array;
+      for (let at = HASHES_BYTES + 25; at < page.length; at += SLOT_BYTES) page[at] = (page[at] as number) ^ 1;
+    }
     expect(await codeOf(batches.follow(replica, 6n))).to.equal("STATE_DAMAGED");
   });
 

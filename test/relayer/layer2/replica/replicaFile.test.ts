@@ -307,14 +307,14 @@ describe("the state of a follower in a file", () => {
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
-    it("but not where it is from before there were migrations", async () => {
+    it("unless it has the page layout of an earlier version, in which case it is emptied", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec(`drop table replica_schema_version; alter table state rename to newer;
         create table state (version integer, chain text, rollup text, proves_final integer) strict;
         insert into state select 1, * from newer; drop table newer`);
       database.close();
-      expect(fileOf().open()?.journal.last.batch.number).to.equal(4n);
+      expect(fileOf().open()).to.equal(undefined);
     });
 
     it("where it is no database", () => {
