@@ -189,7 +189,8 @@ export const sequencerSchema = z.strictObject({
 const rollup = z.strictObject({
   pollMs: milliseconds(10, 60_000).default(2_000),
   directory: z.string().min(1).default("data/rollup"),
-  cacheMegabytes: whole(16, 1_048_576).default(512),
+  // The pages of the largest batch must fit, because a follower passes over them several times.
+  cacheMegabytes: whole(128, 1_048_576).default(512),
   snapshots: z
     .union([z.string().min(1), z.literal(false)], "Expected a directory, or false to write no snapshots")
     .default("data/snapshots"),

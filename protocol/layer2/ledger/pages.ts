@@ -1,8 +1,8 @@
 /** A store of byte arrays (pages), each addressed by a number from 0 to 2^32 - 1. */
 export interface Pages {
   /**
-   * Returns a page for reading, or undefined if it does not exist. The store may reuse the memory of a page that has
-   * `BOTTOM_PAGE_BYTES` in its next call.
+   * Returns a page for reading, or undefined if it does not exist. If the page is `BOTTOM_PAGE_BYTES` long, the next
+   * call to any page set may overwrite its memory.
    */
   read(number: number): Uint8Array | undefined;
   /**

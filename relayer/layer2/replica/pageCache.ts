@@ -13,7 +13,7 @@ interface Frame {
 
 const ABSENT = new Uint8Array();
 /** The memory overhead of a cached page in addition to its contents, in bytes. */
-const FRAME_BYTES = 250;
+export const FRAME_BYTES = 250;
 
 /**
  * A size-limited, write-back cache of pages. Evicted pages go to an overflow file. Modified pages reach the database

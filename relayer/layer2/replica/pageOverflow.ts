@@ -1,5 +1,6 @@
 import { closeSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 import { BOTTOM_PAGE_BYTES } from "../../../protocol/layer2/ledger/pages";
 import { openTemporaryFile } from "../../../runtime/files/temporaryFile";
 import { unusableFile } from "../../../runtime/files/unusableFile";
@@ -9,6 +10,14 @@ export interface PageRows {
   read(set: number, number: number): Uint8Array | undefined;
   /** @param page The new contents, or undefined to delete the page. */
   write(set: number, number: number, page: Uint8Array | undefined): void;
+}
+
+type Transfer = (file: number, page: Uint8Array, offset: number, length: number, position: number) => number;
+
+/** Functions that work like `readSync` and `writeSync` of `node:fs`. */
+export interface FileIo {
+  readonly read: Transfer;
+  readonly write: Transfer;
 }
 
 /** The smallest slot in the file, in bytes. Every slot's size is this value times a power of two. */
@@ -21,18 +30,21 @@ const MAX_SPARE_PAGES = 64;
 /** The number of pages that are written to the database before yielding to the event loop. */
 export const WRITTEN_AT_ONCE = 128;
 
-/** The file has no copy of the page, or a copy that equals the database's, or a newer one. */
+/** The file has no copy of the page. */
 const MISSING = 0;
+/** The file's copy equals the database's. */
 const SAVED = 1;
+/** The file's copy is newer than the database's. */
 const CHANGED = 2;
 
-/** The locations of consecutive pages in the file. Typed arrays keep this index at seven bytes for each page. */
+/** The locations of consecutive pages in the file. Typed arrays keep this index small. */
 class Group {
   readonly states = new Uint8Array(GROUP_PAGES);
   /** The position of each page's slot, in units. */
   readonly positions = new Uint32Array(GROUP_PAGES);
   /** The length of each page, in bytes. A deleted page has the length 0, and no slot. */
   readonly lengths = new Uint16Array(GROUP_PAGES);
+  readonly checksums = new Uint32Array(GROUP_PAGES);
 }
 
 /**
@@ -42,7 +54,8 @@ class Group {
  * A poster can make almost every leaf miss the cache. Reading and writing a row of the database takes five times as
  * long as a slot of this file, which is more than the batch rate limit charges for a leaf.
  *
- * After a failure of the file, all operations throw FILE_UNUSABLE, so that an incomplete state is never saved.
+ * If a changed page cannot be written, or a page cannot be read back, the file is deleted and all operations throw
+ * FILE_UNUSABLE, so that an incomplete state is never saved. Pages that are only read need no disk space.
  */
 export class PageOverflow {
   private readonly path: string;
@@ -56,10 +69,14 @@ export class PageOverflow {
   private blocks = 0;
   private failure: Error | undefined;
 
-  /** @param directory An existing directory for the temporary file. */
+  /**
+   * @param directory An existing directory for the temporary file.
+   * @param io Reads and writes the file.
+   */
   constructor(
     private readonly database: PageRows,
     directory: string,
+    private readonly io: FileIo = { read: readSync, write: writeSync },
   ) {
     this.path = join(directory, "pages.tmp");
   }
@@ -135,6 +152,7 @@ export class PageOverflow {
   }
 
   private store(set: number, number: number, page: Uint8Array | undefined, state: number): void {
+    if (this.failure !== undefined) throw this.failure;
     const group = this.groupFor(set, number);
     const i = number % GROUP_PAGES;
     const oldSize = slotBytes(group.lengths[i] as number);
@@ -145,15 +163,29 @@ export class PageOverflow {
     }
     group.lengths[i] = page?.length ?? 0;
     group.states[i] = state;
-    if (page !== undefined) this.transfer(writeSync, page, group.positions[i] as number);
+    if (page === undefined) return;
+    group.checksums[i] = crc32(page);
+    try {
+      this.transfer(this.io.write, page, group.positions[i] as number);
+    } catch (error) {
+      if (state === CHANGED) throw this.fail(error);
+      // The database has this page too, so a full disk does not stop a follower from reading its state.
+      group.states[i] = MISSING;
+    }
   }
 
   private readSlot(group: Group, i: number): Uint8Array | undefined {
+    if (this.failure !== undefined) throw this.failure;
     const length = group.lengths[i] as number;
     if (length === 0) return undefined;
     const reused = length === BOTTOM_PAGE_BYTES ? this.spare.pop() : undefined;
     const page = reused ?? new Uint8Array(length);
-    this.transfer(readSync, page, group.positions[i] as number);
+    try {
+      this.transfer(this.io.read, page, group.positions[i] as number);
+    } catch (error) {
+      throw this.fail(error);
+    }
+    if (crc32(page) !== group.checksums[i]) throw this.fail(new Error("a page has changed since it was written"));
     return page;
   }
 
@@ -169,20 +201,17 @@ export class PageOverflow {
     return slots.pop() as number;
   }
 
-  private transfer(
-    call: (file: number, page: Uint8Array, offset: number, length: number, position: number) => number,
-    page: Uint8Array,
-    position: number,
-  ): void {
-    if (this.failure !== undefined) throw this.failure;
-    try {
-      this.file ??= openTemporaryFile(this.path);
-      const done = call(this.file, page, 0, page.length, position * UNIT_BYTES);
-      if (done !== page.length) throw new Error(`only ${done} of ${page.length} bytes were transferred`);
-    } catch (error) {
-      this.failure = unusableFile([this.path], error);
-      throw this.failure;
-    }
+  private transfer(call: Transfer, page: Uint8Array, position: number): void {
+    this.file ??= openTemporaryFile(this.path);
+    const done = call(this.file, page, 0, page.length, position * UNIT_BYTES);
+    if (done !== page.length) throw new Error(`only ${done} of ${page.length} bytes were transferred`);
+  }
+
+  /** Deletes the file, and returns the error that all later operations throw. */
+  private fail(cause: unknown): Error {
+    const error = unusableFile([this.path], cause);
+    this.close(error);
+    return error;
   }
 }
 

@@ -17,23 +17,20 @@ import type { KnownBatch } from "./knownBatch";
 /** The names of the files in a replica's directory. */
 export const REPLICA_FILES = { state: "state.sqlite", lock: "lock.sqlite" } as const;
 
+/** Files without this migration hold the state of an earlier rollup contract, which this program cannot follow. */
+const FIRST_MIGRATION = "3.0";
 /** A change to the tables, or to the encoding of pages or batches, needs a new migration. */
 const SCHEMA: Omit<StoreSchema, "title"> = {
   versionTable: "replica_schema_version",
   migrations: [
     {
-      name: "1.0",
-      // These statements also adopt a file from before there were migrations, which has its version in `state`.
+      name: FIRST_MIGRATION,
       statements: [
-        "create table if not exists state (version integer, chain text, rollup text, proves_final integer) strict",
-        "alter table state drop column version",
-        "create table if not exists pages (id integer primary key, checksum integer, bytes blob) strict",
-        `create table if not exists batches (number integer primary key, hash text unique, batch text, changes blob)
-          strict`,
+        "create table state (chain text, rollup text, proves_final integer) strict",
+        "create table pages (id integer primary key, checksum integer, bytes blob) strict",
+        "create table batches (number integer primary key, hash text unique, batch text, changes blob) strict",
       ],
     },
-    // The layout of the pages has changed, so the follower rebuilds its state from a snapshot or from the chain.
-    { name: "3.0", statements: ["delete from pages", "delete from batches"] },
   ],
 };
 const BUSY_TIMEOUT_MS = 50;
@@ -254,8 +251,8 @@ function close(database: LibsqlDatabase.Database): void {
 }
 
 /**
- * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup or program, and
- * DATA_TOO_NEW if a newer version has migrated it.
+ * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, version or
+ * program, and DATA_TOO_NEW if a newer version has migrated it.
  */
 function requireState(database: LibsqlDatabase.Database, path: string, { chainId, rollup }: RollupTarget): void {
   const belongsTo = (owner: string): RelayerError =>
@@ -265,8 +262,13 @@ function requireState(database: LibsqlDatabase.Database, path: string, { chainId
       { context: { path } },
     );
   const tables = database.prepare("select name from sqlite_schema where type = 'table'").all() as { name: string }[];
-  if (tables.length > 0 && !tables.some(({ name }) => name === "state" || name === SCHEMA.versionTable))
+  const names = tables.map(({ name }) => name);
+  if (names.includes(SCHEMA.versionTable)) {
+    const first = database.prepare(`select name from ${SCHEMA.versionTable} where name = ?`).get([FIRST_MIGRATION]);
+    if (first === undefined) throw belongsTo("an earlier version of the rollup");
+  } else if (names.length > 0) {
     throw belongsTo("another program");
+  }
   migrateSync(database, { ...SCHEMA, title: `The layer 2 state in ${path}` });
   const found = database.prepare("select * from state").get() as StateRow | undefined;
   if (found === undefined) database.prepare("insert into state values (?, ?, 0)").run(chainId.toString(), rollup);

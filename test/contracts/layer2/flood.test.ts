@@ -4,7 +4,7 @@ import type { Signer } from "ethers";
 import { ethers } from "hardhat";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { METER } from "../../../protocol/layer2/batches/meter";
-import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
+import { MICROS, WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { HEAVIEST_ENTRY_WORK } from "../../../protocol/layer2/work";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
@@ -21,6 +21,7 @@ import {
 const PEAK = 10n ** 10n;
 const BURNED = "0x000000000000000000000000000000000000dEaD";
 const TIMEOUT = encodeTransaction({ kind: "SessionTimeout", session: 6 });
+const SETTLEMENT = encodeTransaction({ kind: "SessionSettle", session: 6 });
 /** The microseconds that `L1Queue` adds to the booking of each entry. */
 const SPARE = 36_000n;
 /** Microseconds of one entry's part of a batch with a blob, at `RATES`. */
@@ -42,17 +43,17 @@ const CALL = 2n * MICROS;
 /** The most work that a forced timeout can cause. */
 const TIMEOUT_WORK = BigInt(HEAVIEST_ENTRY_WORK + 2 * MAX_CALL_GAS);
 
-const deployed = async (): Promise<Layer2> =>
-  new Layer2(await launched(await deployRollupFrom(await ethers.getSigners(), TERMS)));
+const deployed = async (terms = TERMS): Promise<Layer2> =>
+  new Layer2(await launched(await deployRollupFrom(await ethers.getSigners(), terms)));
 
-/** Forces time-outs in one block; returns its time. */
-async function flood(layer2: Layer2, sender: Signer, count: number): Promise<bigint> {
+/** Forces a transaction `count` times in one block, and returns the time of that block. */
+async function flood(layer2: Layer2, sender: Signer, count: number, body = TIMEOUT): Promise<bigint> {
   // Without a gas price, Hardhat would execute all pending transactions again to suggest one for each.
   const { maxFeePerGas: gasPrice } = await ethers.provider.getFeeData();
   const options = { value: BigInt(METER.SessionTimeout) * PEAK, gasLimit: 200_000, gasPrice };
   await ethers.provider.send("evm_setAutomine", [false]);
   try {
-    for (let i = 0; i < count; i++) await layer2.fixture.rollup.connect(sender).force(TIMEOUT, options);
+    for (let i = 0; i < count; i++) await layer2.fixture.rollup.connect(sender).force(body, options);
     await ethers.provider.send("evm_mine", []);
   } finally {
     await ethers.provider.send("evm_setAutomine", [true]);
@@ -133,6 +134,34 @@ describe("a flood of the queue", () => {
         await layer2.post(Layer2.lie(draft, 0, (state) => ({ ...state, queue, work: queue * TIMEOUT_WORK })));
       }
       expect((await layer2.now()) - queuedAt).to.be.greaterThan(2n * (TERMS.openSeconds + TERMS.challengeSeconds));
+    });
+  }
+
+  for (const [name, body, calls, count] of [
+    ["timeouts", TIMEOUT, 2, 600n],
+    ["settlements", SETTLEMENT, 1, 1_000n],
+  ] as const) {
+    it(`does not open posting at the supplied rates if the sequencer keeps up with the heaviest ${name}`, async () => {
+      const terms = { ...PARAMS, rates: WORK_RATES, openSeconds: 60n, challengeSeconds: 60n };
+      const layer2 = await deployed(terms);
+      const { rollup, stranger, other } = layer2.fixture;
+      const queuedAt = await flood(layer2, stranger, 100, body);
+      for (let queued = 100n; queued < count; queued += 100n) await flood(layer2, stranger, 100, body);
+
+      // The bound covers a table of eight seats. Each batch consumes 100 entries, three in each segment.
+      const work = BigInt(HEAVIEST_ENTRY_WORK + calls * MAX_CALL_GAS);
+      const segments = Array.from({ length: 34 }, () => segmentOf(0));
+      const micros = WORK_RATES.batchMicros + 34n * WORK_RATES.segmentMicros + (100n * work) / WORK_RATES.gasPerMicro;
+      for (let queue = 100n; queue < count; queue += 100n) {
+        const affordableAt = ((await rollup.rateLimitState()).busyUntil + micros) / MICROS + 1n;
+        if (affordableAt > (await layer2.now())) await time.increaseTo(affordableAt);
+        await expect(
+          rollup.connect(other).postBatch.staticCall(await claimOn(layer2), IDLE),
+        ).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
+        const draft = await layer2.draft(segments, { queueTime: queuedAt - 1n });
+        await layer2.post(Layer2.lie(draft, 33, (state) => ({ ...state, queue, work: queue * work })));
+      }
+      expect((await layer2.now()) - queuedAt).to.be.greaterThan(terms.openSeconds);
     });
   }
 

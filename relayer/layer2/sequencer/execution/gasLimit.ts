@@ -17,8 +17,8 @@ export type GasMargin = number | false;
  */
 export function gasLimitFor(calls: readonly MeteredCall[], margin: GasMargin): number | undefined {
   if (margin === false || calls.length === 0 || calls.some(({ hasResult }) => !hasResult)) return undefined;
-  const dearest = Math.max(...calls.map(({ gasUsed }) => gasUsed));
-  const steps = Math.ceil((dearest * (100 + margin)) / (100 * LIMIT_STEP));
+  const maxGasUsed = Math.max(...calls.map(({ gasUsed }) => gasUsed));
+  const steps = Math.ceil((maxGasUsed * (100 + margin)) / (100 * LIMIT_STEP));
   const limit = LIMIT_STEP * Math.max(1, steps);
   // No game's `callGas` exceeds the largest limit that a prefix can hold.
   return calls.every(({ callGas }) => limit < callGas) ? limit : undefined;

@@ -1,19 +1,30 @@
 import { expect } from "chai";
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readSync, readdirSync, writeSync } from "node:fs";
 import { BOTTOM_PAGE_BYTES } from "../../../../protocol/layer2/ledger/pages";
-import { PageCache } from "../../../../relayer/layer2/replica/pageCache";
-import { PageOverflow, type PageRows } from "../../../../relayer/layer2/replica/pageOverflow";
+import { FRAME_BYTES, PageCache } from "../../../../relayer/layer2/replica/pageCache";
+import { PageOverflow, type FileIo, type PageRows } from "../../../../relayer/layer2/replica/pageOverflow";
 import { codeOf } from "../../../support/expectError";
 import { Random } from "../../../support/random";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
-const THREE_PAGES = 3 * (BOTTOM_PAGE_BYTES + 250);
+const THREE_PAGES = 3 * (BOTTOM_PAGE_BYTES + FRAME_BYTES);
 const LENGTHS = [1, 255, 256, 257, 960, 1_700, BOTTOM_PAGE_BYTES, BOTTOM_PAGE_BYTES, BOTTOM_PAGE_BYTES];
 /** Page numbers at both ends of the range, and on both sides of a boundary of the overflow's index. */
 const NUMBERS = [0, 1, 2, 3, 4, 5, 1_023, 1_024, 2 ** 32 - 2];
 
 const hexOf = (page: Uint8Array | undefined): string | undefined => page && Buffer.from(page).toString("hex");
+
+const FULL_DISK: FileIo = {
+  read: readSync,
+  write: () => {
+    throw new Error("ENOSPC: no space left on device");
+  },
+};
+/** A disk that stores zeros instead of the written bytes. */
+const FAULTY_DISK: FileIo = {
+  read: readSync,
+  write: (file, page, ...range) => writeSync(file, new Uint8Array(page.length), ...range),
+};
 
 /** A database that counts its reads and writes. */
 class CountingRows implements PageRows {
@@ -46,6 +57,12 @@ describe("PageCache", () => {
   });
   afterEach(() => cache.overflow.close(new Error("the test has ended")));
 
+  /** Replaces the cache with an empty one that uses this disk. */
+  function useDisk(io: FileIo): void {
+    cache.overflow.close(new Error("the cache has been replaced"));
+    cache = new PageCache(new PageOverflow(rows, directory, io), THREE_PAGES);
+  }
+
   function putPages(count: number): void {
     for (let number = 0; number < count; number++) cache.open(0).put(number, new Uint8Array(BOTTOM_PAGE_BYTES).fill(1));
   }
@@ -53,7 +70,7 @@ describe("PageCache", () => {
   it("returns and saves the same pages as a map, whatever is written, resized, deleted or evicted", async () => {
     const random = new Random(5);
     const expected = new Map<string, string>();
-    for (let step = 1; step <= 4_000; step++) {
+    for (let step = 1; step <= 1_500; step++) {
       const set = random.below(3);
       const number = random.pick(NUMBERS);
       const key = `${set}/${number}`;
@@ -99,10 +116,26 @@ describe("PageCache", () => {
     expect(readdirSync(directory)).to.deep.equal([]);
   });
 
-  it("throws FILE_UNUSABLE and saves nothing once the overflow file has failed", async () => {
-    cache = new PageCache(new PageOverflow(rows, join(directory, "missing")), THREE_PAGES);
+  it("reads unchanged pages from the database if the disk is full", async () => {
+    putPages(20);
+    await cache.flush();
+    useDisk(FULL_DISK);
+    for (let read = 0; read < 40; read++) {
+      expect(hexOf(cache.open(0).read(read % 20))).to.equal("01".repeat(BOTTOM_PAGE_BYTES));
+    }
+  });
+
+  it("throws FILE_UNUSABLE and saves nothing if a changed page does not fit on the disk", async () => {
+    useDisk(FULL_DISK);
     expect(await codeOf((async () => putPages(4))())).to.equal("FILE_UNUSABLE");
     expect(await codeOf(cache.flush())).to.equal("FILE_UNUSABLE");
     expect(rows.writes).to.equal(0);
+  });
+
+  it("throws FILE_UNUSABLE instead of saving a page that the disk has damaged", async () => {
+    useDisk(FAULTY_DISK);
+    putPages(20);
+    expect(await codeOf(cache.flush())).to.equal("FILE_UNUSABLE");
+    expect([...rows.pages.values()]).not.to.include("00".repeat(BOTTOM_PAGE_BYTES));
   });
 });

@@ -307,14 +307,15 @@ describe("the state of a follower in a file", () => {
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
-    it("unless it has the page layout of an earlier version, in which case it is emptied", async () => {
+    it("where an earlier version has written it, and stays as it is", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
-      database.exec(`drop table replica_schema_version; alter table state rename to newer;
-        create table state (version integer, chain text, rollup text, proves_final integer) strict;
-        insert into state select 1, * from newer; drop table newer`);
+      database.exec("update replica_schema_version set name = '1.0'");
+      database.exec("pragma wal_checkpoint(truncate)");
       database.close();
-      expect(fileOf().open()).to.equal(undefined);
+      const before = readFileSync(path());
+      expect(() => fileOf()).to.throw("belongs to an earlier version of the rollup");
+      expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
     it("where it is no database", () => {
