@@ -1,4 +1,4 @@
-import { getBytes, hexlify, toQuantity, type Addressable } from "ethers";
+import { getBytes, hexlify, type Addressable } from "ethers";
 import { ethers, network } from "hardhat";
 import { FORBIDDEN } from "../../../protocol/layer2/work";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
@@ -13,12 +13,6 @@ import { sampleGame, scriptedGame, type GeneratedGame } from "./segmentGenerator
 import { traceSegment, type Cryptography, type TracedCall } from "./tracedSegment";
 import { variantsOf } from "./variants";
 import { deployVerifier, verifierCall } from "./verifierCall";
-
-/**
- * The most gas that a transaction on BSC can have. Hardhat records every step of a call, so with its own limit, an
- * endless loop would exhaust the machine's memory instead of failing the test.
- */
-const PROOF_GAS = 16_777_216;
 
 /** Results of both implementations for a segment. */
 export interface Comparison {
@@ -127,8 +121,7 @@ export class Twins {
     const { interface: abi } = this.verifier;
     const data = abi.encodeFunctionData("execute", call);
     try {
-      const request = { to: this.address, data, gas: toQuantity(PROOF_GAS) };
-      const response = (await network.provider.send("eth_call", [request, "latest"])) as string;
+      const response = (await network.provider.send("eth_call", [{ to: this.address, data }, "latest"])) as string;
       const [state, results] = abi.decodeFunctionResult("execute", response);
       return describe(state.root, Number(state.nextLeaf), state.queue, state.work, (results as bigint[]).map(Number));
     } catch (error) {
