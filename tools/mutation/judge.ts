@@ -6,10 +6,15 @@ import type { Target } from "./target";
 import { TARGETS } from "./targets";
 import type { TestRun } from "./testRun";
 
-export type Verdict = "killed" | "survived" | "equivalent" | "stillborn";
+/** A runaway mutant is killed by exhausting the memory, and its test is still running, so the process must end. */
+export type Verdict = "killed" | "runaway" | "survived" | "equivalent" | "stillborn";
 
 /** Number of tests that are tried before whole test files are run. They are the ones most likely to kill the mutant. */
 const FAVOURITES = 6;
+
+/** The growth of memory during one test run that shows an endless loop. Hardhat records every step of a call. */
+const RUNAWAY_BYTES = 4e9;
+const MEMORY_POLL_MS = 500;
 
 /** One test run against a target's contracts: either a whole test file, or only its tests listed in `titles`. */
 interface Trial {
@@ -58,7 +63,8 @@ export class Judge {
       const codes = compiled.get(trial.target) ?? compile(trial.target, mutant);
       if (codes === undefined) return "stillborn";
       compiled.set(trial.target, codes);
-      const failure = await this.#run(codes, trial.file, trial.titles);
+      const failure = await unlessRunaway(this.#run(codes, trial.file, trial.titles));
+      if (failure === "runaway") return failure;
       if (failure !== undefined && (await this.#confirm(trial, failure.title))) return "killed";
     }
     return isEquivalent ? "equivalent" : "survived";
@@ -109,6 +115,17 @@ export class Judge {
     this.#files = [...this.#files].sort((a, b) => Number(b.file === trial.file) - Number(a.file === trial.file));
     return true;
   }
+}
+
+/** Returns the result of a test run, or "runaway" as soon as that run has taken too much memory. */
+function unlessRunaway<Result>(run: Promise<Result>): Promise<Result | "runaway"> {
+  const limit = process.memoryUsage.rss() + RUNAWAY_BYTES;
+  return new Promise((resolve, reject) => {
+    const timer = setInterval(() => {
+      if (process.memoryUsage.rss() > limit) resolve("runaway");
+    }, MEMORY_POLL_MS);
+    run.then(resolve, reject).finally(() => clearInterval(timer));
+  });
 }
 
 const isModel = ({ file }: Trial): boolean => file.startsWith("test/e2e/");

@@ -10,6 +10,8 @@ import { prepareTests, type TestRun } from "./testRun";
 
 /** The environment variable that marks the process which tests one source file. */
 const IS_CHILD = "MUTATION_CHILD";
+/** The exit code with which that process asks to be replaced, because it cannot stop an endless loop of a mutant. */
+const CONTINUE_IN_NEW_PROCESS = 75;
 
 /**
  * Retests a source file's surviving mutants, then tests those that have not been tried yet. Returns the number of
@@ -24,11 +26,13 @@ async function mutate(source: string, fresh: boolean, run: TestRun): Promise<num
     if (index < triedOf(earlier) && !hasSurvived) continue;
     const verdict = await judge.verdictOf(mutant, hasSurvived);
     const survivors = results.survivors.filter((each) => each !== index);
-    if (verdict === "survived") results = { ...results, survivors: [...survivors, index] };
-    else results = { ...results, survivors, [verdict]: results[verdict] + 1 };
+    const counted = verdict === "runaway" ? "killed" : verdict;
+    if (counted === "survived") results = { ...results, survivors: [...survivors, index] };
+    else results = { ...results, survivors, [counted]: results[counted] + 1 };
     save(source, results);
     const progress = `${index + 1}/${mutants.length} (${Math.round(process.uptime())} s)`;
     console.log(`${progress} ${verdict} ${source}:${mutant.line} ${mutant.before} → ${mutant.after}`);
+    if (verdict === "runaway") process.exit(CONTINUE_IN_NEW_PROCESS);
   }
   return results.survivors.length;
 }
@@ -40,7 +44,8 @@ async function mutate(source: string, fresh: boolean, run: TestRun): Promise<num
 function mutateInChild(source: string, fresh: boolean): boolean {
   const args = [...process.execArgv, __filename, source, ...(fresh ? ["--fresh"] : [])];
   const env = { ...process.env, ...TEST_ENVIRONMENT, [IS_CHILD]: "1" };
-  return spawnSync(process.execPath, args, { stdio: "inherit", env }).status === 0;
+  const { status } = spawnSync(process.execPath, args, { stdio: "inherit", env });
+  return status === CONTINUE_IN_NEW_PROCESS ? mutateInChild(source, false) : status === 0;
 }
 
 async function main(): Promise<void> {

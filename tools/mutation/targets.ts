@@ -14,13 +14,16 @@ const VERIFIER = { RollupVerifier: "layer2/RollupVerifier.sol" };
 const SESSION_EXECUTOR = { SessionExecutor: "layer2/SessionExecutor.sol" };
 const TRANSITION_TESTS = [
   ...tests("layer2/ledger", "transfers items sales keys seats turns outages segments signatures work"),
-  ...tests("layer2", "vectors fullTree equivalence"),
+  ...tests("layer2", "adversary/forgedWitnesses vectors fullTree equivalence"),
 ];
 
-/** The mutation testing targets: the contracts that hold value, and their arithmetic libraries. */
+/** The mutation testing targets: the contracts that hold value or judge fraud proofs, and their libraries. */
 export const TARGETS: readonly Target[] = [
   {
-    sources: ["layer2/RollupVault.sol", "layer2/libraries/ItemPayment.sol", "layer2/libraries/VaultEntry.sol"],
+    sources: [
+      "layer2/RollupVault.sol",
+      ...layer2Libraries("ItemPayment VaultEntry LedgerProof SessionEnd LedgerLeaves LedgerQueue"),
+    ],
     contracts: { RollupVault: "layer2/RollupVault.sol" },
     tests: tests(
       "layer2",
@@ -34,6 +37,26 @@ export const TARGETS: readonly Target[] = [
       "layer2",
       "Rollup bonds posting queue freeze fraud certificates halts batchRateLimiter launch flood blobs",
     ),
+  },
+  {
+    sources: layer2Libraries("LedgerMeter LedgerWork"),
+    contracts: { Rollup: "layer2/Rollup.sol" },
+    tests: tests("layer2", "flood"),
+  },
+  {
+    sources: layer2Libraries("MovesHalts"),
+    contracts: { Rollup: "layer2/Rollup.sol", ...SESSION_EXECUTOR },
+    tests: tests("layer2", "halts ledger/outages"),
+  },
+  {
+    sources: ["layer2/CalldataSegments.sol"],
+    contracts: { CalldataSegments: "layer2/CalldataSegments.sol" },
+    tests: tests("layer2", "posting fraud"),
+  },
+  {
+    sources: ["layer2/BlobSegments.sol", ...layer2Libraries("BlobElements")],
+    contracts: { BlobSegments: "layer2/BlobSegments.sol" },
+    tests: tests("layer2", "blobs"),
   },
   {
     sources: ["layer2/CertificateSlashing.sol", "layer2/libraries/BatchCertificate.sol"],

@@ -6,7 +6,12 @@ import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS, WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { HEAVIEST_ENTRY_WORK } from "../../../protocol/layer2/work";
-import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import {
+  TRANSACTIONS,
+  encodeTransaction,
+  type TransactionKind,
+} from "../../../protocol/layer2/transactions/transactions";
+import { TRANSACTION_KINDS, meterOfPart } from "../../support/layer2/heaviestSegments";
 import { segmentOf } from "../../support/layer2/ledger";
 import {
   L1_QUEUE_GAS_PRICE,
@@ -40,6 +45,13 @@ const TERMS = { ...PARAMS, rates: RATES, openSeconds: 60n, challengeSeconds: 20n
 /** Microseconds of the queue's clock for an entry without a call, and for a call. */
 const ENTRY = SPARE + 2n * (BigInt(HEAVIEST_ENTRY_WORK) + SEGMENT_MICROS + PART_OF_BATCH);
 const CALL = 2n * MICROS;
+/** The most calls to rules that a transaction can make, for the types that make any. */
+const CALLS: Readonly<Partial<Record<TransactionKind, bigint>>> = {
+  SessionJoin: 1n,
+  SessionMove: 1n,
+  SessionSettle: 1n,
+  SessionTimeout: 2n,
+};
 /** The most work that a forced timeout can cause. */
 const TIMEOUT_WORK = BigInt(HEAVIEST_ENTRY_WORK + 2 * MAX_CALL_GAS);
 
@@ -67,15 +79,22 @@ describe("a flood of the queue", () => {
     const { rollup, stranger } = layer2.fixture;
     await layer2.deposit(0, 1n);
     expect(await rollup.queueUntil()).to.equal((await layer2.now()) * MICROS + ENTRY);
-    for (const [type, calls] of [
-      [1, 0n],
-      [15, 1n],
-      [15 + 32 * 4, 1n],
-      [16, 2n],
-    ] as const) {
+    const types = TRANSACTION_KINDS.map((kind) => [TRANSACTIONS[kind].type, CALLS[kind] ?? 0n] as const);
+    const moveByFourthKey = TRANSACTIONS.SessionMove.type + 32 * 4;
+    for (const [type, calls] of [...types, [moveByFourthKey, 1n] as const]) {
       await time.increase(10);
       await layer2.force(stranger, Uint8Array.of(type));
-      expect(await rollup.queueUntil()).to.equal((await layer2.now()) * MICROS + ENTRY + calls * CALL);
+      expect(await rollup.queueUntil(), `type ${type}`).to.equal((await layer2.now()) * MICROS + ENTRY + calls * CALL);
+    }
+  });
+
+  it("prices a forced entry by the meter of its type, and one of an unknown type as malformed", async () => {
+    const { rollup } = (await deployed()).fixture;
+    const malformed = meterOfPart("Malformed");
+    for (let type = 0; type < 32; type++) {
+      const kind = TRANSACTION_KINDS.find((each) => TRANSACTIONS[each].type === type);
+      const meter = kind === undefined ? malformed : METER[kind];
+      expect(await rollup.forcePrice(Uint8Array.of(type)), `type ${type}`).to.equal(BigInt(meter) * L1_QUEUE_GAS_PRICE);
     }
   });
 

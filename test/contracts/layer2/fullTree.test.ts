@@ -70,9 +70,9 @@ function withAccount() {
   return { tree, account: tree.plant({ kind: "Account", owner: ALICE.address, nonce: 0n, keys: [] }) };
 }
 
-/** Executes this segment over a tree without free leaves. */
-function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array[] = []) {
-  tree.nextLeaf = TREE_CAPACITY;
+/** Executes this segment over a tree that has only `free` unused leaves. */
+function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array[] = [], free = 0) {
+  tree.nextLeaf = TREE_CAPACITY - free;
   const context: BatchContext = contextOf({ queueTo: QUEUE + BigInt(entries.length) });
   const entryAt = (number: bigint): L1QueueEntry =>
     decodeL1QueueEntry(entries[Number(number - QUEUE)]!) as L1QueueEntry;
@@ -80,7 +80,7 @@ function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array
   if (step.done !== true) throw new Error("no rules are called");
   const { indices, leaves, siblings, before, after } = tree.proof();
   return {
-    before: { root: before, nextLeaf: TREE_CAPACITY, queue: QUEUE, work: 0n },
+    before: { root: before, nextLeaf: TREE_CAPACITY - free, queue: QUEUE, work: 0n },
     after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, work: tree.work },
     context,
     body,
@@ -104,13 +104,15 @@ function deposit(entry: Omit<Extract<L1QueueEntry, { readonly kind: "Deposit" }>
 }
 
 /** Result of a transfer of this many of alice's ten items to herself. */
-function transferOfTen(amount: bigint) {
+function transferOfTen(amount: bigint, free = 0) {
   const { tree, account } = withAccount();
   const item = tree.plant({ kind: "Item", account, id: 7n, amount: 10n });
   const transaction: Transaction = { kind: "ItemTransfer", item, to: account, into: 0, amount };
   return executed(
     tree,
     segmentOf(0, [transaction, sign(ALICE.key, transaction, 0n, { committedLeaf: (index) => tree.peek(index) })]),
+    [],
+    free,
   );
 }
 
@@ -160,6 +162,13 @@ describe("a tree that is full", () => {
     const whole = transferOfTen(10n);
     expect(whole.results).to.deep.equal([RESULT.Applied]);
     expect(await resultsOf(whole)).to.deep.equal([RESULT.Applied]);
+  });
+
+  it("puts a part of an item into the last unused leaf", async () => {
+    const { resultsOf } = await loadFixture(deployHeavyRules);
+    const part = transferOfTen(9n, 1);
+    expect(part.after.nextLeaf).to.equal(TREE_CAPACITY);
+    expect(await resultsOf(part)).to.deep.equal([RESULT.Applied]);
   });
 });
 

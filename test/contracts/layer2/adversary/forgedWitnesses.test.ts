@@ -41,6 +41,7 @@ import {
   withdrawalOf,
   type Queued,
 } from "../../../support/layer2/scene";
+import { deployVerifier } from "../../../support/layer2/verifierCall";
 import type { Comparison } from "../../../support/layer2/twins";
 import { scaled } from "../../../support/operationCount";
 
@@ -200,6 +201,9 @@ describe("a forged witness", () => {
     ) as Uint8Array;
     const witness = { indices, leaves: [market, "0x"], siblings, entries: [] };
     const invalid = { ...state, root: hexlify(root), nextLeaf: 3 };
-    expect(await scene.twins.errorOf([invalid, context, body, witness])).to.equal("LeafTooShort");
+    const verifier = await deployVerifier();
+    await expect(verifier.execute(invalid, context, body, witness))
+      .to.be.revertedWithCustomError(verifier, "LeafTooShort")
+      .withArgs(72, 73);
   });
 });

@@ -94,4 +94,13 @@ describe("items, in Solidity and in TypeScript", () => {
     ]);
     expect(scene.leaf(NEXT, "Item")).to.include({ account: 3, id: SWORD, amount: 20n });
   });
+
+  it("rejects a transfer within an account into the same leaf, or into an allowance for the same item", async () => {
+    const scene = await Scene.open();
+    const transfer = { kind: "ItemTransfer", item: SWORDS, to: 1, amount: 1n } as const;
+    await scene.expectAll([
+      [{ ...transfer, into: SWORDS }, WrongLeaf],
+      [{ ...transfer, into: ALLOWANCE }, WrongLeaf],
+    ]);
+  });
 });

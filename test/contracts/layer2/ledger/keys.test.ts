@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, NO_ADDRESS, encodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { SCOPE, encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { scripted } from "../../../support/contracts/gamesFixture";
-import { TIME } from "../../../support/layer2/ledger";
+import { NEVER, TIME, forcedIn } from "../../../support/layer2/ledger";
 import {
   ALICE,
   BOB,
@@ -247,5 +247,30 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
       [moveOf(), Applied, EMIL],
       [withdrawalOf(), Applied, EMIL],
     ]);
+  });
+
+  it("finds no key in a missing slot, even if the next leaf of the witness looks like one", async () => {
+    const scene = await Scene.open();
+    await scene.apply({ kind: "OpenBalance", account: 1, asset: 0 });
+    const session = NEXT + 1;
+    await scene.apply(openOf(), { kind: "OpenBalance", account: 1, asset: 0 });
+
+    // The table's only player has an account without keys, which directly precedes the session in every witness.
+    const account = { kind: "Account", owner: addressOf(ALICE), nonce: 0n, keys: [] } as const;
+    const balance = session + 1;
+    scene.ledger.put(NEXT, account);
+    scene.ledger.put(balance, { kind: "Balance", account: NEXT, asset: 0, amount: FUNDS });
+    const seats = [{ ...FREE_SEAT, balance, key: addressOf(DORA) }, FREE_SEAT];
+    const key = { address: addressOf(DORA), expiry: NEVER, scope: 7, gameId: 0n, asset: 0, budget: FUNDS, nonce: 0n };
+    const keyBytes = encodeLeaf({ ...account, keys: [key] }).subarray(encodeLeaf(account).length);
+
+    // One of these positions is where the fourth key would be in the verifier's memory.
+    for (let position = 0; position < 8; position++) {
+      scene.edit(session, { seats, state: Uint8Array.of(...new Uint8Array(position), ...keyBytes) });
+      const byKey = [transferOf({ from: balance, signerSlot: 4 }), leaveOf({ session, balance, signerSlot: 4 })];
+      const entries = byKey.map((transaction) => scene.queued(forcedIn(scene.ledger, transaction), DORA));
+      const results = await scene.run([scene.signed(giveOf(4, 0, session))], { entries });
+      expect(results, `position ${position}`).to.deep.equal([NotAuthorized, NotAuthorized, WrongTerms]);
+    }
   });
 });

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { FREE_SEAT, RUNNING, WAITING } from "../../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, NO_ADDRESS, RUNNING, WAITING } from "../../../../protocol/layer2/ledger/leaves";
 import { placedAt } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { scripted } from "../../../support/contracts/gamesFixture";
@@ -250,5 +250,27 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(await reopen(scene, NEXT)).to.equal(Applied);
     expect(await scene.run([signed], { entries: [forced] })).to.deep.equal([NotAuthorized, NotAuthorized]);
     expect(await scene.consume(scene.forced(joinOf()))).to.deep.equal([Applied]);
+  });
+
+  it("seats a player who wagers the whole balance", async () => {
+    const scene = await Scene.open();
+    await scene.apply(openOf({ stake: FUNDS }), joinOf());
+    expect(scene.amounts()).to.deep.equal([0n, 0n]);
+  });
+
+  it("seats a guest even if the setup looks like another seat that this guest has taken", async () => {
+    const scene = await Scene.open();
+    await scene.apply(
+      openOf({ players: 3, guests: guestsOf(BOB, CAROL), setup: new Uint8Array(33).fill(1) }),
+      joinOf(),
+    );
+    expect(scene.leaf(NEXT, "Session").joined).to.equal(2);
+  });
+
+  it("does not mistake the zero address for a guest after the end of the list", async () => {
+    const scene = await Scene.open();
+    await scene.apply(openOf({ guests: guestsOf(BOB) }));
+    await scene.consume({ kind: "Deposit", queuedAt: TIME, to: NO_ADDRESS, balance: 0, asset: 0, amount: FUNDS });
+    expect(await scene.do(joinOf({ balance: NEXT + 2 }))).to.equal(WrongTerms);
   });
 });

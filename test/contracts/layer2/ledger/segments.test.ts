@@ -1,9 +1,24 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
+import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
+import { encodeTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { Maker, TRANSACTION_KINDS } from "../../../support/layer2/heaviestSegments";
 import { contextOf } from "../../../support/layer2/ledger";
-import { ALICE, FUNDS, NEXT, Scene, moveOf, timeOutOf, transferOf, type Queued } from "../../../support/layer2/scene";
+import {
+  ALICE,
+  FUNDS,
+  NEXT,
+  Scene,
+  joinOf,
+  moveOf,
+  openOf,
+  timeOutOf,
+  transferOf,
+  type Queued,
+} from "../../../support/layer2/scene";
 import { deployVerifier, verifierCall } from "../../../support/layer2/verifierCall";
+import { Random } from "../../../support/random";
 
 const { Applied, WrongLeaf, Malformed } = RESULT;
 
@@ -62,6 +77,58 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
       WrongLeaf,
       ...Array(15).fill(Malformed),
     ]);
+  });
+
+  it("meters each type of transaction at its own cost", async () => {
+    const scene = await Scene.open();
+    const maker = new Maker(new Random(1));
+    // These leave so little of the meter that it ends the segment before the limit on the count does.
+    const timeOuts = Array<Uint8Array>(2).fill(scene.signed(timeOutOf()));
+    const left = SEGMENT_METER - timeOuts.length * METER.SessionTimeout;
+    for (const kind of TRANSACTION_KINDS) {
+      const fitting = Math.floor(left / METER[kind]);
+      const parts = Array<Uint8Array>(fitting + 1).fill(scene.signed(maker.transaction(kind)));
+      const results = await scene.run([...timeOuts, ...parts]);
+      expect(results, kind).to.have.length(timeOuts.length + fitting);
+    }
+  });
+
+  it("executes a transaction that uses the last unit of the meter", async () => {
+    const scene = await Scene.open();
+    const transactions = [...Array.from({ length: 5 }, () => joinOf()), openOf()];
+    expect(transactions.reduce((sum, { kind }) => sum + METER[kind], 0)).to.equal(SEGMENT_METER);
+    const results = await scene.run(transactions.map((transaction) => scene.signed(transaction)));
+    expect(results).to.deep.equal([...Array(5).fill(WrongLeaf), Applied]);
+  });
+
+  it("reads no transaction from a part of one, whether it is posted or forced", async () => {
+    const scene = await Scene.open();
+    for (const transaction of [timeOutOf(), moveOf({ move: new Uint8Array(9) })]) {
+      const bytes = encodeTransaction(transaction);
+      const parts = Array.from({ length: bytes.length - 1 }, (_, i) => bytes.subarray(0, i + 1));
+      for (const part of parts) expect(await scene.run([part]), transaction.kind).to.deep.equal([]);
+      const results = await scene.consume(...parts.map((part) => scene.queued(part, ALICE)));
+      expect(results, transaction.kind).to.deep.equal(parts.map(() => Malformed));
+    }
+  });
+
+  it("ends a segment at an amount with a small mantissa and any exponent but 0", async () => {
+    const scene = await Scene.open();
+    for (const exponent of [1, 2, 4, 8, 16]) {
+      const bytes = Buffer.from(scene.signed(transferOf()));
+      bytes.writeUIntBE(bytes.readUIntBE(9, 5) + exponent, 9, 5);
+      expect(await scene.run([bytes]), `exponent ${exponent}`).to.deep.equal([]);
+    }
+  });
+
+  it("reverts with LeafMissing if a transaction needs a leaf beyond the last one of the witness", async () => {
+    const scene = await Scene.open();
+    const [state, context, , witness] = (await scene.compare([scene.signed(transferOf())])).call;
+    const body = Uint8Array.of(0, ...scene.signed(transferOf({ to: 6 })));
+    const verifier = await deployVerifier();
+    await expect(verifier.execute(state, context, body, witness))
+      .to.be.revertedWithCustomError(verifier, "LeafMissing")
+      .withArgs(6);
   });
 
   it("executes over no leaf whose number is beyond those that a tree has", async () => {

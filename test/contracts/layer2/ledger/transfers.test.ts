@@ -119,4 +119,11 @@ describe("balances, in Solidity and in TypeScript", () => {
     }
     expect(scene.amounts()).to.deep.equal([FUNDS, 2n * FUNDS]);
   });
+
+  it("accepts a transfer or a deposit that fills a balance exactly to its maximum", async () => {
+    const scene = await Scene.open();
+    await scene.apply(transferOf({ from: 6 }), transferOf({ to: 6 }), transferOf({ from: 6 }));
+    expect(await scene.consume(depositOf(CAROL, { balance: 6, amount: 1n }))).to.deep.equal([Applied]);
+    expect(scene.leaf(6, "Balance").amount).to.equal((1n << 128n) - 1n);
+  });
 });
