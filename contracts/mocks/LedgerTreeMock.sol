@@ -28,6 +28,10 @@ contract LedgerTreeMock {
         gasUsed = left - gasleft();
     }
 
+    function singleRoot(uint256 index, bytes32 leaf, bytes32[] calldata siblings) external pure returns (bytes32) {
+        return LedgerTree.root(index, leaf, siblings);
+    }
+
     function plainRoot(
         uint256[] calldata indices,
         bytes32[] calldata hashes,

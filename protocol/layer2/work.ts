@@ -16,7 +16,7 @@ export const ENTRY_WORK = 6_000;
  * The work of a transaction, without its changed leaves and its calls to rules. It covers a signature, reading leaves,
  * and loading the code of the rules.
  */
-const TRANSACTION = 6_000;
+const TRANSACTION = 4_000;
 /** The same for the types that can read many leaves without changing them. */
 const MANY_READS = 10_000;
 const KINDS_WITH_MANY_READS: ReadonlySet<string> = new Set([
@@ -29,11 +29,11 @@ const KINDS_WITH_MANY_READS: ReadonlySet<string> = new Set([
   "ItemBuy",
 ]);
 /** The work of storing a changed leaf. */
-const LEAF = 1_050;
+const LEAF = 800;
 /** The work of each byte of a changed leaf. */
-const BYTE = 3;
+const BYTE = 6;
 /** The work of hashing one node of the state tree. */
-const NODE = 60;
+const NODE = 45;
 /** The most leaves that one transaction changes. */
 const MAX_LEAVES = 10;
 /** The most bytes that those leaves have together. */

@@ -29,6 +29,26 @@ export const EQUIVALENT_IN_LEDGER: Readonly<Record<string, readonly Equivalent[]
       "an account has no fees either",
     ],
   ],
+  "layer2/libraries/LedgerWork.sol": [
+    ["uint256 previous = 0;", "uint256 previous = 1;", "the lowest bit adds no level"],
+  ],
+  "layer2/libraries/MovesHalts.sol": [
+    [
+      "if (earliest > min) min = earliest;",
+      "if (earliest >= min) min = earliest;",
+      "assigns the value that it already has",
+    ],
+    [
+      "if (time > halt.from) halted += (time < halt.to ? time : halt.to) - halt.from;",
+      "if (time >= halt.from) halted += (time < halt.to ? time : halt.to) - halt.from;",
+      "adds 0",
+    ],
+    [
+      "if (time > halt.from) halted += (time < halt.to ? time : halt.to) - halt.from;",
+      "if (time > halt.from) halted += (time <= halt.to ? time : halt.to) - halt.from;",
+      "chooses between equal values",
+    ],
+  ],
   "layer2/libraries/LedgerQueue.sol": [
     [
       "uint256 private constant QUEUED_AT = (0 << 8) | 8;",

@@ -27,7 +27,7 @@ export const WORK_RATES: WorkRates = {
   batchMicros: 50_000n,
   blobMicros: 16_000n,
   segmentMicros: 300n,
-  gasPerMicro: 12n,
+  gasPerMicro: 9n,
   leafMillis: 490n,
 };
 

@@ -9,6 +9,7 @@ import {
   decodeBlobs,
   encodeBlobs,
   openBlobSegment,
+  pointOf,
   type BlobOpening,
 } from "../../../protocol/layer2/batches/blobs";
 import type { BlobKzg } from "../../../relayer/layer2/kzg/kzg";
@@ -194,6 +195,31 @@ describe("Rollup by blobs", () => {
     const last = id("the state that the batch claims");
     const found = await fixture.blobSegments.open(data, 1, 0, ethers.ZeroHash, last, encoded(only));
     expect([...found]).to.deep.equal(["0x", last]);
+  });
+
+  it("requires exactly the elements that a body reaches into, up to a whole slot", async () => {
+    const { blobSegments } = fixture;
+    // Two elements hold the head and 28 bytes of the body.
+    const openWithTwo = (shown: ReturnType<typeof segment>) => {
+      const [blob] = encodeBlobs([shown]) as [Uint8Array];
+      const commitment = kzg.blobToKzgCommitment(blob);
+      const elements = [0, 1].map((index) => kzg.prove(blob, pointOf(index)));
+      const values = elements.map(({ value }) => value);
+      const proofs = getBytes(concat(elements.map(({ proof }) => proof)));
+      const versionedHashes = [kzg.versionedHash(commitment)];
+      const only = { versionedHashes, before: opening.before, shown: { commitment, values, proofs } };
+      return blobSegments.open(keccak256(concat(versionedHashes)), 1, 0, ethers.ZeroHash, shown.claimed, encoded(only));
+    };
+    const fitting = segment(28);
+    expect((await openWithTwo(fitting)).body).to.equal(hexlify(fitting.body));
+    for (const [length, needed] of [
+      [29, 3],
+      [MAX_BLOB_BODY, 64],
+    ] as const) {
+      await expect(openWithTwo(segment(length)))
+        .to.be.revertedWithCustomError(blobSegments, "WrongElementCount")
+        .withArgs(2, needed);
+    }
   });
 
   it("opens neither too few elements nor more than a slot has", async () => {

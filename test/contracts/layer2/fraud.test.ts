@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { ZeroAddress, getBytes, hexlify, id } from "ethers";
 import type { OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
-import { player } from "../../support/layer2/ledger";
+import { crypto, player } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
 import {
   DAY,
@@ -23,6 +23,7 @@ import {
   type Draft,
   type Played,
 } from "../../support/layer2/rollup";
+import { segmentHash } from "../../../protocol/layer2/batch";
 import { nextQueueHash } from "../../../protocol/layer2/batches/queueHash";
 
 const ALICE = player(0);
@@ -176,6 +177,36 @@ describe("proving fraud", () => {
     );
     const witness = { ...proof.witness, entries: [...proof.witness.entries, entry] };
     await rejected({ ...proof, witness }, "L1QueueEntryMismatch").withArgs(3, anyValue, anyValue);
+  });
+
+  it("reverts with WrongSegment if the opening has another body or claim than the segment that was posted", async () => {
+    const played = await loadPlayed();
+    const { rollup, layer2, prover, calldataSegments } = played;
+    const posted = await layer2.post(await draftThree(layer2));
+    await commit(played, posted, 1);
+    const proof = layer2.proofOf(posted, 1, await prover.getAddress());
+    const hashes = posted.segments.map((segment) => segmentHash(crypto, segment));
+    const [first, second] = posted.segments.map(({ body, claimed }) => ({ body, claimed }));
+    for (const shown of [
+      { ...second!, body: Uint8Array.of(0) },
+      { ...second!, claimed: first!.claimed },
+    ]) {
+      const value = [hashes, ethers.keccak256(first!.body), shown.body, shown.claimed];
+      const opening = ethers.AbiCoder.defaultAbiCoder().encode(["tuple(bytes32[],bytes32,bytes,bytes32)"], [value]);
+      await expect(rollup.proveFraud({ ...proof, opening }))
+        .to.be.revertedWithCustomError(calldataSegments, "WrongSegment")
+        .withArgs(1, segmentHash(crypto, shown), hashes[1]);
+    }
+  });
+
+  it("takes the claim of the last segment from the batch's state, and not from the opening", async () => {
+    const { layer2, calldataSegments } = await loadPlayed();
+    const posted = await layer2.run([bodyOf(layer2, 0)]);
+    const [segment] = posted.segments;
+    const value = [[segmentHash(crypto, segment!)], ZERO, segment!.body, ZERO];
+    const opening = ethers.AbiCoder.defaultAbiCoder().encode(["tuple(bytes32[],bytes32,bytes,bytes32)"], [value]);
+    const { claimed } = await calldataSegments.open(posted.batch.data, 1, 0, ZERO, segment!.claimed, opening);
+    expect(claimed).to.equal(ethers.hexlify(segment!.claimed));
   });
 
   it("refuses the beginning, and a batch of another rollup", async () => {

@@ -275,6 +275,7 @@ describe("posting", () => {
     await expect(posting(long))
       .to.be.revertedWithCustomError(calldataSegments, "SegmentTooLong")
       .withArgs(1, 6_001, 6_000);
+    expect((await calldataSegments.commit(`0x1770${"00".repeat(6_000)}`, `0x${word}`)).count).to.equal(1);
     await expect(posting(`0x${`0000${word}`.repeat(256)}0000`))
       .to.be.revertedWithCustomError(calldataSegments, "TooManySegments")
       .withArgs(256);

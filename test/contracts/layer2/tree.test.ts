@@ -49,6 +49,28 @@ describe("LedgerTree in Solidity", () => {
     });
   });
 
+  it("computes the same root as TypeScript from the proof of one leaf, whether or not that leaf is empty", async () => {
+    const mock = await loadFixture(deployTree);
+    const random = new Random(3);
+    const tree = new LedgerTree(crypto.keccak256);
+    const hashes = new Map([0, 1, 6, 2 ** 31 + 5].map((index) => [index, random.bytes(32)]));
+    for (const [index, hash] of hashes) tree.set(index, hash);
+    const root = hexlify(tree.root());
+    for (const index of [...hashes.keys(), 7, 100]) {
+      const found = await mock.singleRoot(index, hashes.get(index) ?? ZeroHash, [...tree.prove([index])]);
+      expect(found, `leaf ${index}`).to.equal(root);
+    }
+  });
+
+  it("reverts with SiblingsLeft if the proof of one leaf does not have 32 siblings", async () => {
+    const mock = await loadFixture(deployTree);
+    for (const count of [31, 33]) {
+      await expect(mock.singleRoot(5, id("leaf"), Array<string>(count).fill(ZeroHash)))
+        .to.be.revertedWithCustomError(mock, "SiblingsLeft")
+        .withArgs(count, 32);
+    }
+  });
+
   it("reverts for a sibling too few or too many", async () => {
     const mock = await loadFixture(deployTree);
     const leaf = id("leaf");
