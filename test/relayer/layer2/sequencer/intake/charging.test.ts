@@ -17,7 +17,9 @@ import {
 } from "../../../../support/layer2/sequencerScene";
 import { Random } from "../../../../support/random";
 
-const HEAVY = 1_000_000;
+/** Returns the gas that the rate limit charges as this many microseconds. */
+const gasFor = (micros: number): number => micros * Number(WORK_RATES.gasPerMicro);
+const HEAVY = gasFor(83_000);
 const SPONSORED = { ...DEFAULTS.quotas, sponsored: new Set([GAME_ID]) };
 
 describe("charging at the sequencer's intake", () => {
@@ -75,7 +77,7 @@ describe("charging at the sequencer's intake", () => {
   });
 
   it("charges a move for its posted gas limit, and not for the gas that its game names", async () => {
-    const callRules: typeof burning = (call, meter) => burning({ ...call, callGas: 340_000 }, meter);
+    const callRules: typeof burning = (call, meter) => burning({ ...call, callGas: gasFor(28_000) }, meter);
     scene = await SequencerScene.open(2, { callRules }, HEAVY);
     const session = await scene.table(0, 1);
     const codes: string[] = [];

@@ -1,13 +1,17 @@
 import { expect } from "chai";
+import { WORK_RATES } from "../../../../../protocol/layer2/batches/batchRateLimiter";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { balanceOf, player } from "../../../../support/layer2/sequencer";
 import { SequencerScene } from "../../../../support/layer2/sequencerScene";
+
+/** The gas that the rate limit charges as 83 ms. */
+const CALL_GAS = 83_000 * Number(WORK_RATES.gasPerMicro);
 
 describe("a sequencer's conditions for a seat", () => {
   let scene: SequencerScene;
 
   beforeEach(async () => {
-    scene = await SequencerScene.open(2, { fastStakes: new Map([[0, 100n]]) }, 1_000_000);
+    scene = await SequencerScene.open(2, { fastStakes: new Map([[0, 100n]]) }, CALL_GAS);
   });
   afterEach(() => scene.stop());
 
@@ -41,7 +45,7 @@ describe("a sequencer's conditions for a seat", () => {
   });
 
   it("refuse a table whose moves cannot be reserved, until another one has ended", async () => {
-    // 1.4 % of the clock.
+    // Such a table reserves 2.3% of the capacity, and a client without a stake may reserve 2.5%.
     const large = { players: 8, moveSeconds: 60 };
     const session = await scene.created(0, scene.opening(0, large));
     expect([await open(large), await scene.send(1, scene.joining(session, balanceOf(1)), "client 0")]).to.deep.equal([
