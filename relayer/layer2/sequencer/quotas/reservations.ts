@@ -14,7 +14,7 @@ const ALL = WHOLE_CLOCK / 2;
  */
 const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
 /** The capacity that the anonymous clients at one IP address may reserve together. */
-const ANONYMOUS = 0.025 * WHOLE_CLOCK;
+const ANONYMOUS = 0.031 * WHOLE_CLOCK;
 /** The number of tables that a client token may reserve without a stake. */
 const TABLES_PER_CLIENT = 3;
 /** The part of the `FREE` or `SPONSORED` capacity that all clients at one IPv4 address or IPv6 /48 may reserve together. */

@@ -45,7 +45,7 @@ describe("a sequencer's conditions for a seat", () => {
   });
 
   it("refuse a table whose moves cannot be reserved, until another one has ended", async () => {
-    // Such a table reserves 2.3% of the capacity, and a client without a stake may reserve 2.5%.
+    // Such a table reserves 2.3% of the capacity, and a client without a stake may reserve 3.1%.
     const large = { players: 8, moveSeconds: 60 };
     const session = await scene.created(0, scene.opening(0, large));
     expect([await open(large), await scene.send(1, scene.joining(session, balanceOf(1)), "client 0")]).to.deep.equal([

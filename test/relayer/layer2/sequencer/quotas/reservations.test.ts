@@ -30,17 +30,17 @@ describe("reservations", () => {
     }
   }
 
-  it("end at 2.5 % of the clock for an anonymous address, 25 % for anyone, 40 % for sponsored games, and half for stakers", () => {
-    expect([fill({ source: "one" }), fill(), fill({ isSponsored: true })]).to.deep.equal([10, 90, 60]);
+  it("end at 3.1 % of the clock for an anonymous address, 25 % for anyone, 40 % for sponsored games, and half for stakers", () => {
+    expect([fill({ source: "one" }), fill(), fill({ isSponsored: true })]).to.deep.equal([12, 88, 60]);
     expect([fill({ stakes: [["1 %", 5_000]] }), fill({ stakes: [["99 %", 495_000]] })]).to.deep.equal([2, 38]);
   });
 
   it("give each client three tables, also after its anonymous neighbors have taken theirs", () => {
     const source = "school";
-    expect([fill({ source }), fill({ source, client: "client:a" })]).to.deep.equal([10, 3]);
+    expect([fill({ source }), fill({ source, client: "client:a" })]).to.deep.equal([12, 3]);
     reservations.update([{ index: tables, after: undefined }]);
     expect(fill({ source, client: "client:a" })).to.equal(1);
-    expect(fill({ source: "home", client: "client:b" })).to.equal(13);
+    expect(fill({ source: "home", client: "client:b" })).to.equal(15);
   });
 
   it("have room for a table for each of thirty clients at one address, and end at a quarter for that address", () => {
@@ -58,7 +58,7 @@ describe("reservations", () => {
 
   it("end at a quarter for a whole IPv6 /48", () => {
     const booked = [1, 2, 3, 4].map((network) => fill({ source: clientIp(`2001:db8:1:${network}00::1`) }));
-    expect(booked).to.deep.equal([10, 10, 5, 0]);
+    expect(booked).to.deep.equal([12, 12, 1, 0]);
   });
 
   it("count a slow table as one with turns of four minutes, so that its moves cannot all come at once", () => {
