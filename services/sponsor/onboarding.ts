@@ -5,13 +5,14 @@ import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVaul
 import { CLIENT_TOKEN_SECONDS } from "../../protocol/api/tokens";
 import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
+import { encodeSigned, type LeafContext, type Transaction } from "../../protocol/layer2/transactions/transactions";
 import { restorePoint } from "../../runtime/backup/restoreMarker";
 import { isRetriable } from "../../runtime/errors";
 import { ClientCounter } from "../../runtime/http/clientLimits";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
 import { checkDeposit, type DepositCheck, type VaultReader } from "../../sdk/layer2/checkDeposit";
-import { L2Account, payable } from "../../sdk/layer2/l2Account";
+import { payable } from "../../sdk/layer2/l2Account";
 import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
@@ -49,7 +50,8 @@ const tokenUsed = (): HttpError =>
     "A client token buys one account and one gift. Get another token from /tokens/challenge.",
   );
 
-type Balance = LeafNamed<"Balance">;
+/** A balance leaf, with the nonce that its account has reached by executed transactions. */
+type Balance = LeafNamed<"Balance"> & { readonly nonce: bigint };
 
 /** A transfer from the purse. `amount` is what the player receives, and `charge` is what the budget records, in wei. */
 interface Grant {
@@ -298,19 +300,28 @@ export class Onboarding {
         "The sponsor's layer 2 balance is too low. Contact the site's operator.",
       );
     }
-    const own = new L2Account(this.deps.sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(owner)];
     const signed = await this.signUnlessPaused(() =>
       held === undefined
-        ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
-        : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }),
+        ? this.sign(purse, { kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
+        : this.sign(purse, { kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }),
     );
-    // A transfer from another process has either arrived by now, or competes with this one for the same nonce.
+    // Any earlier transfer to this player has either arrived by now, or competes with this one for the same nonce.
     if ((await this.richest(owner))?.amount !== held?.amount) return "NONCE_USED";
     const release = await this.useToken(client, purposesOf(grant, held));
     const rejection = await this.submit(signed, shareOf(client), grant);
     if (rejection !== undefined) await release();
     return rejection;
+  }
+
+  /**
+   * Signs a transaction with the nonce that follows the purse's last executed transaction. The sequencer's next nonce
+   * is not safe here, because it skips transactions that wait in the mempool, and one of them may pay the same player.
+   */
+  private async sign({ account, nonce }: Balance, unsigned: Transaction, context: LeafContext): Promise<Uint8Array> {
+    const transaction = { ...unsigned, signerSlot: 0 };
+    const signedAs = { holder: account, owner: getBytes(this.signer.address), nonce };
+    return encodeSigned({ transaction, signature: await this.signer.sign(transaction, context, signedAs) });
   }
 
   /** Calls `sign`. Throws BUSY if the sponsor's remote signer fails, or has failed a moment ago. */
@@ -398,7 +409,8 @@ export class Onboarding {
 
   /** Returns an owner's largest BNB balance, or undefined if there is none. */
   private async richest(owner: string): Promise<Balance | undefined> {
-    const balances = (await this.deps.sequencer.accountsOf(owner)).flatMap((account) => account.balances);
+    const accounts = await this.deps.sequencer.accountsOf(owner);
+    const balances = accounts.flatMap(({ balances: own, nonce }) => own.map((balance) => ({ ...balance, nonce })));
     return balances.filter(({ asset }) => asset === ASSET.BNB).sort((a, b) => Number(b.amount - a.amount))[0];
   }
 }

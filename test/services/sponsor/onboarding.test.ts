@@ -152,6 +152,34 @@ describe("The sponsor's guests", () => {
       expect(await onboarding.fund(ada, client())).to.equal(config.gift);
     }));
 
+  for (const [request, amount] of [
+    ["open", 1n],
+    ["fund", config.gift],
+  ] as const) {
+    it(`get one transfer if they repeat \`${request}\` while the first still waits in the sequencer [SPONSOR-3]`, () =>
+      funded(async (scene) => {
+        const { api } = scene;
+        const waiting: Uint8Array[] = [];
+        const overloaded: Pick<SequencerApi, "nonce" | "submit"> = {
+          // The sequencer's next nonce counts the transactions in its mempool.
+          nonce: async (account) => (await api.nonce(account)) + BigInt(waiting.length),
+          async submit(signed) {
+            if (waiting.length === 0) {
+              waiting.push(...signed);
+              throw new SdkError("SEQUENCER_UNAVAILABLE");
+            }
+            await api.submit(waiting.splice(0));
+            return api.submit(signed);
+          },
+        };
+        const [onboarding] = await twoProcesses({ api: Object.assign(Object.create(api), overloaded) }, 97n);
+        const ada = newPlayer();
+        expect(await outcomeOf(onboarding[request](ada, client()))).to.equal("BUSY");
+        await outcomeOf(onboarding[request](ada, client()));
+        expect(await amountsOf(scene, ada)).to.deep.equal([amount]);
+      }));
+  }
+
   it("get one gift each from two processes that are asked at once [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
