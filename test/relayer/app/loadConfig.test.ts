@@ -104,6 +104,7 @@ describe("relayer configuration", () => {
     ["chains", (document) => (document.api = { channels: true })],
     ["sender", (document) => watch(document, { sender: undefined })],
     ["chains", (document) => watch(document, { chains: minimal().chains })],
+    ["rollup.cacheMegabytes", (document) => follow(document, { rollup: { cacheMegabytes: 127 } })],
     ["rollup.sequencer.mode", (document) => sequence(document, { mode: "blob" })],
     ["rollup.sequencer.quotas.free", (document) => sequence(document, { quotas: { free: 2 } })],
     ["rollup.sequencer.gasMarginPercent", (document) => sequence(document, { gasMarginPercent: true })],

@@ -1,5 +1,9 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
+import { MAX_STATE_BYTES } from "../../../../protocol/game/gameCall";
+import { FREE_SEAT, WAITING, encodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import { BOTTOM_PAGE_BYTES } from "../../../../protocol/layer2/ledger/pages";
+import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import type { L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
@@ -35,5 +39,28 @@ describe("Ledger", () => {
     ledger.revert(undo);
     expect(hexlify(ledger.state().hash)).to.equal(before);
     expect([ledger.nextLeaf, ledger.leaf(6)]).to.deep.equal([5, undefined]);
+  });
+
+  it("has no leaf as long as a bottom page, whose memory a store may reuse", () => {
+    const longest = encodeLeaf({
+      kind: "Session",
+      game: 1,
+      stake: 0n,
+      players: MAX_PLAYERS,
+      joined: MAX_PLAYERS,
+      phase: WAITING,
+      moveSeconds: 0,
+      lifeSeconds: 0,
+      deadline: 0n,
+      endsBy: 0n,
+      opening: 0n,
+      startBy: 0n,
+      extensions: 0,
+      seats: Array.from({ length: MAX_PLAYERS }, () => FREE_SEAT),
+      state: new Uint8Array(MAX_STATE_BYTES),
+      guests: new Uint8Array(20 * MAX_PLAYERS),
+      items: Array.from({ length: MAX_PLAYERS }, () => 0n),
+    });
+    expect(longest.length).to.be.below(BOTTOM_PAGE_BYTES);
   });
 });
