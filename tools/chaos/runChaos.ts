@@ -11,6 +11,7 @@ import { urlOf } from "../../services/supervisor/siteConfig";
 import { Actor } from "./actors/actor";
 import { auditAll } from "./audit/all";
 import { Burners } from "./actors/burners";
+import { Crowd } from "./actors/crowd";
 import { Disturber } from "./actors/disturber";
 import { Duelists } from "./actors/duelists";
 import { Flooder } from "./actors/flooder";
@@ -101,6 +102,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       Gamers.start(network, journal, actorOf(home, PAYER), seed, signal),
       Burners.start(network, "one", seed, signal),
     ]);
+    const crowd = await Crowd.start(network, journal, burners.gameId, seed);
     const duelists = await Duelists.start(network, gamers.game, actorOf(home, FORCER));
     const flooder = new Flooder(
       actorOf(home, FLOODER),
@@ -138,12 +140,13 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const admitting = forger.admit(disturbing);
     const quiet = new AbortController();
     const busy = AbortSignal.any([traffic, quiet.signal]);
-    // Every simulated player listens to this signal, so remove the listener limit.
-    setMaxListeners(0, busy);
+    // Every simulated player listens to one of these signals, so remove the listener limit.
+    setMaxListeners(0, busy, disturbing);
     const talking = Promise.all([
       messenger.run(busy),
       gamers.run(busy),
       burners.run(busy),
+      crowd.run(disturbing),
       visitors.run(busy),
       duelists.run(busy, traffic),
     ]);
@@ -202,6 +205,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       promises: Object.fromEntries(promises.made),
       unserved: Object.fromEntries(visitors.rejections),
       burners: Object.fromEntries(burners.moves),
+      crowd: crowd.acknowledged,
       duelists: duelists.summary,
       flooded: flooder.queued,
       problems: problems.length,
