@@ -51,22 +51,6 @@ export const UNREACHED: readonly ExplainedGap[] = [
     reason: `${LOCAL_CHAIN}: a test deploys it on a separate node with another number`,
   },
   {
-    source: "layer2/libraries/LedgerMeter.sol",
-    function: "callsOf",
-    text: "return isPlay || kind == LedgerTransaction.SESSION_SETTLE ? 1 : 0;",
-    way: "where it is 1",
-    reason: 'taken by every move, and not counted: the counter is on the second side of an "or" whose first side holds',
-  },
-  {
-    source: "layer2/libraries/LedgerTree.sol",
-    function: "_node",
-    text: "if (left | right == 0) return 0;",
-    way: "where it holds",
-    reason:
-      "an empty leaf is never shown: what is shown hashes to no zero, nor does any node above it. With it the function is " +
-      "the tree's, whoever calls it",
-  },
-  {
     source: "staking/NodeStaking.sol",
     function: "constructor",
     text: "if (price == 0 || (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)) revert InvalidPrice(price);",

@@ -29,6 +29,18 @@ export const EQUIVALENT_IN_LEDGER: Readonly<Record<string, readonly Equivalent[]
       "an account has no fees either",
     ],
   ],
+  "layer2/libraries/BlobElements.sol": [
+    [
+      "ok := staticcall(gas(), precompile, input, 192, 0, 0)",
+      "ok := staticcall(gas(), precompile, input, 192, 1, 0)",
+      "no return data is copied, so its position does not matter",
+    ],
+    [
+      "ok := staticcall(gas(), precompile, input, 192, 0, 0)",
+      "ok := staticcall(gas(), precompile, input, 192, 0, 1)",
+      "copies one byte into scratch space, which nothing reads before writing it",
+    ],
+  ],
   "layer2/libraries/LedgerWork.sol": [
     ["uint256 previous = 0;", "uint256 previous = 1;", "the lowest bit adds no level"],
   ],

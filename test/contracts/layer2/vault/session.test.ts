@@ -20,8 +20,8 @@ const [alice, bob] = [somebody(0), somebody(1)];
 const STAKE = 1_001n;
 const [BALANCES, ACCOUNTS, GAME_LEAF, SESSION] = [[2, 4], [1, 3], 5, 6] as const;
 
-/** A session for two players with the state of the scripted rules, waiting or joined. */
-async function opened(state: string, joins: boolean) {
+/** A session with the state of the scripted rules. Alice has opened it, and Bob has joined it if `joins` is true. */
+async function opened(state: string, joins: boolean, players = 2) {
   const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   await bankOf.deposit(BNB_ASSET, STAKE, alice.address);
@@ -34,7 +34,7 @@ async function opened(state: string, joins: boolean) {
     balance: 2,
     game: GAME_LEAF,
     stake: STAKE,
-    players: 2,
+    players,
     moveSeconds: 7_200,
     lifeSeconds: 720_000,
     setup: bytesOf(state),
@@ -46,8 +46,8 @@ async function opened(state: string, joins: boolean) {
 }
 
 /** Like {@link opened}, followed by a freeze. */
-async function left(state: string, joins = true) {
-  const fixture = await opened(state, joins);
+async function left(state: string, joins = true, players = 2) {
+  const fixture = await opened(state, joins, players);
   const batch = await fixture.bankOf.freeze();
   return { ...fixture, batch };
 }
@@ -167,6 +167,11 @@ describe("RollupVault: sessions after a freeze", () => {
   it("that wait give the stake back to whoever joined", async () => {
     const fixture = await load(waiting);
     await expect(escape(fixture, 1)).to.changeEtherBalances([fixture.bank, alice.address], [-STAKE, STAKE]);
+  });
+
+  it("that wait give the stakes back even if their setup looks like a game that the opener has won", async () => {
+    const fixture = await left(scripted("finish", "nothing", [10_000, 0]), true, 3);
+    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
   });
 
   const badly: readonly (readonly [Deed, string])[] = [
