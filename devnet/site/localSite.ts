@@ -33,12 +33,15 @@ export interface LocalSite {
   listening(): Promise<void>;
   /** Resolves when all services report that they are ready. */
   ready(): Promise<void>;
-  /** Returns the process IDs of the running services. */
-  pids(): Promise<readonly number[]>;
+  /** Returns the process IDs of the running services, by their names. */
+  pids(): Promise<Readonly<Record<string, number>>>;
   /** Kills a service, and prevents the supervisor from restarting it until `meanwhile` has finished. */
   without(service: string, meanwhile: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
+
+/** Settings of `site.yaml` that replace those in `LOCAL`, by section. */
+export type SiteSettings = Readonly<Partial<Record<"web" | "sequencer", object>>>;
 
 interface LocalSiteOptions extends Omit<LocalNetworkOptions, "apps"> {
   readonly sitePort: number;
@@ -49,6 +52,7 @@ interface LocalSiteOptions extends Omit<LocalNetworkOptions, "apps"> {
   readonly apps?: readonly LocalApplication[];
   /** Set to true to keep the limits of a public site, for a site that runs behind the real proxy. */
   readonly hasDefaultLimits?: boolean;
+  readonly settings?: SiteSettings;
 }
 
 /**
@@ -84,13 +88,18 @@ export async function startLocalSite(
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
       await chainOf(remote, LOCAL.chains.names.remote),
     ],
-    web: { ...local.web, port: web, airdrops: "airdrops" },
+    web: { ...local.web, ...options.settings?.web, port: web, airdrops: "airdrops" },
     indexer: { ...local.indexer, port: indexer },
     files: { ...local.files, port: files },
     nostr: { ...local.nostr, port: nostr },
     identity: { ...options.identity, port: identity },
     push: { port: await freePort() },
-    sequencer: { ...local.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    sequencer: {
+      ...local.sequencer,
+      ...options.settings?.sequencer,
+      port: options.sitePort,
+      sender: senderOf(ACCOUNTS.sequencer),
+    },
     bots: { port: await freePort() },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
@@ -110,7 +119,10 @@ export async function startLocalSite(
     ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
     config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
-    pids: async () => Object.values((await report()).services).flatMap(({ pid }) => pid ?? []),
+    async pids() {
+      const services = Object.entries((await report()).services);
+      return Object.fromEntries(services.flatMap(([name, { pid }]) => (pid === undefined ? [] : [[name, pid]])));
+    },
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};
       if (pid === undefined) throw new Error(`${service} does not run`);

@@ -16,7 +16,7 @@ import type { LocalApplication, Seeding } from "../seeding";
 import { createLocalTokens, type LocalTokens } from "../tokens";
 import { fillFaucet, giveTestFunds } from "./faucet";
 import { startFront, type Front } from "./front";
-import { startLocalSite, type LocalSite } from "./localSite";
+import { startLocalSite, type LocalSite, type SiteSettings } from "./localSite";
 import { passTime, until } from "./passTime";
 import { startStandIn } from "./standInProvider";
 
@@ -39,6 +39,7 @@ export interface PlaygroundOptions extends Pick<
   readonly apps?: readonly LocalApplication[];
   /** Set to true to give the site the limits of a public one, instead of those in `LOCAL`. */
   readonly hasDefaultLimits?: boolean;
+  readonly settings?: SiteSettings;
 }
 
 /** A local network with a site. */

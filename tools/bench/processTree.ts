@@ -1,4 +1,5 @@
 import { readFileSync, readdirSync } from "node:fs";
+import { cpus } from "node:os";
 
 /** Unit of CPU times in Linux's /proc. */
 const TICKS_PER_SECOND = 100;
@@ -31,6 +32,17 @@ const fieldOf = (pid: number, file: string, name: string): number =>
 
 /** Returns the resident memory of one process in megabytes, or 0 if it has exited. Works on Linux only. */
 export const residentMegabytes = (pid: number): number => fieldOf(pid, "status", "VmRSS") / 1_024;
+
+/** Returns the CPU time of one process with all its threads, in milliseconds. Works on Linux only. */
+export function cpuMillisOf(pid: number): number {
+  const [user = 0, system = 0] = statOf(pid).slice(11, 13);
+  return (1_000 * (user + system)) / TICKS_PER_SECOND;
+}
+
+/** Returns the time that all cores of this machine together have not been idle, in milliseconds. */
+export function busyMillis(): number {
+  return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
+}
 
 /** Measures a process and its descendants. Works on Linux only. */
 export function usageOf(root: number): Usage {

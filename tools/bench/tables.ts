@@ -2,73 +2,208 @@ import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, parseEther } from "ethers";
 import { buildArtifacts } from "../../deploy/contracts";
-import { LOCAL } from "../../devnet/differences";
+import { ACCOUNTS } from "../../devnet/network";
+import { until } from "../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { usageOf } from "./processTree";
+import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { loadSiteConfig } from "../../services/supervisor/siteConfig";
+import { readArguments } from "../arguments";
+import { busyMillis, cpuMillisOf } from "./processTree";
 import { record } from "./record";
-import { GAME_SECONDS } from "./tables/game";
-import type { Phase, PlayersOptions } from "./tables/players";
+import { GAME_TRANSACTIONS } from "./tables/game";
+import type { Players, PlayersOptions } from "./tables/players";
+import { measureYardstick, type CpuCost } from "./tables/yardstick";
 
-/**
- * Plays many simultaneous tic-tac-toe games without wagers at a site.
- * The players, the site, four relayers and two chains all run on this machine, each in processes of their own. An
- * optional argument sets the number of tables, in which case the results are not saved.
- */
-const TABLES = Number(process.argv[2] ?? 1_000);
-/** The time after which an acknowledged transaction is in a posted batch. */
-const POSTED_MS = 2 * LOCAL.sequencer.batch.ageMs;
+// Plays many simultaneous games of tic-tac-toe at a site, and compares the site's CPU time with that of a minimal
+// server. The players, the site and the chains all run on this machine. Only a run with the default options is saved.
 
-/** Lets the players' process run its next phase, and returns the measurements that it reports. */
-async function runPhase(players: ChildProcess, phase: Phase): Promise<object> {
-  players.send(phase);
-  const exited = once(players, "exit").then(() => Promise.reject(new Error(`the players failed in phase ${phase}`)));
-  const [measurements] = await Promise.race([once(players, "message"), exited]);
-  return measurements;
+const DEFAULTS = { tables: 1_000, "sdk-tables": 20 };
+const DIRECTORY = resolve(__dirname, "../../.data/bench-tables");
+/** The batch age of a public site. */
+const BATCH_AGE_MS = 15_000;
+/** The time from posting a batch until the site's services have executed it. */
+const EXECUTED_MS = 4_000;
+const IDLE_MS = 5_000;
+/** The time in which the services finish the work of closing connections. */
+const CLOSED_MS = 1_000;
+
+/** The elapsed time of a phase and the CPU time that it used, in milliseconds. */
+interface Usage {
+  readonly elapsed: number;
+  readonly machine: number;
+  readonly players: number;
+  readonly services: Readonly<Record<string, number>>;
 }
 
-/** Returns the gas that posting all batches has used. */
-async function postingGas({ network }: Playground): Promise<number> {
-  await delay(POSTED_MS);
-  const { rollup } = network.home.deployment.rollup!;
-  let gas = 0;
-  for (const event of await rollup.queryFilter(rollup.filters.BatchPosted())) {
-    gas += Number((await event.getTransactionReceipt()).gasUsed);
+type ResultOf<Phase extends keyof Players> = Awaited<ReturnType<Players[Phase]>>;
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const rounded = (value: number): number => Number(value.toPrecision(3));
+
+class Benchmark {
+  constructor(
+    private readonly local: Playground,
+    private readonly players: ChildProcess,
+    private readonly pids: Readonly<Record<string, number>>,
+  ) {}
+
+  /** Runs a phase in the players' process, and measures it. */
+  run<Phase extends keyof Players>(phase: Phase): Promise<Usage & { readonly result: ResultOf<Phase> }> {
+    console.log(`${phase} (after ${Math.round(process.uptime())} s)`);
+    return this.measure(async () => {
+      this.players.send(phase);
+      const [{ result }] = await once(this.players, "message");
+      return result;
+    });
   }
-  return gas;
+
+  async measure<Result>(work: () => Promise<Result>): Promise<Usage & { readonly result: Result }> {
+    const before = this.usage();
+    const result = await work();
+    const after = this.usage();
+    const services = Object.keys(this.pids).map((name) => [name, after.services[name]! - before.services[name]!]);
+    return {
+      result,
+      elapsed: after.elapsed - before.elapsed,
+      machine: after.machine - before.machine,
+      players: after.players - before.players,
+      services: Object.fromEntries(services),
+    };
+  }
+
+  /** Waits until all acknowledged transactions are posted. */
+  async posted(): Promise<void> {
+    const api = new SequencerApi(this.local.site.sequencer, fetch);
+    await until("the last batch", async () => {
+      const { pending, sealed, posted } = await api.info();
+      return pending.transactions === 0 && posted === sealed;
+    });
+  }
+
+  /** Returns the gas that posting a range of batches has used. */
+  async postingGas(afterBatch: bigint): Promise<number> {
+    const { rollup } = this.local.network.home.deployment.rollup!;
+    const events = await rollup.queryFilter(rollup.filters.BatchPosted());
+    const later = events.filter(({ args }) => args.number > afterBatch);
+    const receipts = await Promise.all(later.map((event) => event.getTransactionReceipt()));
+    return sum(receipts.map(({ gasUsed }) => Number(gasUsed)));
+  }
+
+  private usage(): Usage {
+    const services = Object.entries(this.pids).map(([name, pid]) => [name, cpuMillisOf(pid)]);
+    return {
+      elapsed: performance.now(),
+      machine: busyMillis(),
+      players: cpuMillisOf(this.players.pid as number),
+      services: Object.fromEntries(services),
+    };
+  }
 }
 
-async function cpuSecondsOf({ site }: Playground): Promise<number> {
-  return (await site.pids()).reduce((sum, pid) => sum + usageOf(pid).cpuSeconds, 0);
+/** Returns each service's CPU time for one unit of a phase's work, without the time that it also uses when idle. */
+function costOf(phase: Usage, idle: Usage, units: number): Record<string, number> {
+  const costs = Object.entries(phase.services).map(([name, millis]) => {
+    const idleMillis = (idle.services[name]! * phase.elapsed) / idle.elapsed;
+    return [name, (millis - idleMillis) / units];
+  });
+  return Object.fromEntries(costs);
 }
 
-async function measure(local: Playground, players: ChildProcess) {
-  await runPhase(players, "enter");
-  const entered = await postingGas(local);
-  await runPhase(players, "sit");
-  const before = await cpuSecondsOf(local);
-  const moves = await runPhase(players, "play");
-  const requests = await runPhase(players, "leave");
-  const siteCores = ((await cpuSecondsOf(local)) - before) / GAME_SECONDS;
-  const ended = await postingGas(local);
-  return {
-    ...{ tables: TABLES, ...moves, ...requests, siteCores: Number(siteCores.toFixed(2)) },
-    postingGasPerGame: Math.round((ended - entered) / TABLES),
+async function measureSite(benchmark: Benchmark, api: SequencerApi) {
+  const signUps = await benchmark.run("signUp");
+  await benchmark.run("prepare");
+  // The open batch has the last transactions of the setup, and is followed by the batches of the games.
+  const setup = await api.info();
+  await benchmark.run("warmUp");
+  const games = await benchmark.run("measure");
+  const { result: stopped } = await benchmark.run("stop");
+  await benchmark.posted();
+  await delay(EXECUTED_MS);
+  const postingGas = await benchmark.postingGas(setup.sealed);
+  const moves = await benchmark.run("playOnlyMoves");
+  await benchmark.run("leave");
+  await delay(CLOSED_MS);
+  const idle = await benchmark.measure(() => delay(IDLE_MS));
+
+  const perGame = costOf(games, idle, games.result.games);
+  const perMove = costOf(moves, idle, moves.result);
+  const cost: CpuCost = { game: sum(Object.values(perGame)), move: perMove.sequencer! + perMove.web! };
+  const byService = ["sequencer", "web", "indexer", "sponsor"].map((name) => [name, rounded(perGame[name]!)]);
+  const transactions = stopped.transactions + setup.pending.transactions;
+  const figures = {
+    ...stopped.moves,
+    ...games.result.counts,
+    games: games.result.games,
+    machineCores: rounded(games.machine / games.elapsed),
+    siteCores: rounded(sum(Object.values(games.services)) / games.elapsed),
+    playerCores: rounded(games.players / games.elapsed),
+    idleSiteCores: rounded(sum(Object.values(idle.services)) / idle.elapsed),
+    gameCpuMsByService: Object.fromEntries(byService),
+    signUpCpuMs: rounded(sum(Object.values(costOf(signUps, idle, signUps.result)))),
+    postingGasPerGame: Math.round((GAME_TRANSACTIONS * postingGas) / transactions),
   };
+  return { cost, figures };
+}
+
+/** Deposits funds for a new owner, and returns its private key. */
+async function createFunder({ network: { home } }: Playground, api: SequencerApi): Promise<string> {
+  const { rollup, vault } = home.deployment.rollup!;
+  const venue = { chainId: BigInt(home.node.chainId), rollup: `${rollup.target}`, vault: `${vault.target}` };
+  const { address, privateKey } = Wallet.createRandom();
+  const client = new RollupClient(venue, home.provider);
+  await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, parseEther("1"), address);
+  await until("the deposit", async () => (await api.accountsOf(address)).length > 0);
+  return privateKey;
+}
+
+async function runSite(tables: number, sdkTables: number) {
+  const local = await startPlayground({
+    useAnvil: true,
+    directory: DIRECTORY,
+    apps: [],
+    // Each player has one WebSocket at the web server.
+    settings: { sequencer: { batch: { ageMs: BATCH_AGE_MS } }, web: { sockets: 2 * tables + 100 } },
+    onProgress: console.log,
+    artifacts: async () => buildArtifacts(),
+  });
+  try {
+    // Validators run on other machines, and fast tables do not wait for them.
+    await Promise.all(local.network.relayers.map((relayer) => relayer.stop()));
+    const { url, sequencer, config } = local.site;
+    const api = new SequencerApi(sequencer, fetch);
+    const { tokenSecretFile } = loadSiteConfig(config);
+    const funderKey = await createFunder(local, api);
+    const options: PlayersOptions = { url, sequencer, tables, sdkTables, tokenSecretFile, funderKey };
+    const players = fork(resolve(__dirname, "tables/players.ts"), [JSON.stringify(options)]);
+    const failed = once(players, "exit").then(() => Promise.reject(new Error("the players' process has failed")));
+    const benchmark = new Benchmark(local, players, await local.site.pids());
+    return await Promise.race([measureSite(benchmark, api), failed]).finally(() => players.kill());
+  } finally {
+    await local.stop();
+  }
 }
 
 async function main(): Promise<void> {
+  const { options } = readArguments(DEFAULTS);
+  const { tables } = options;
   await useFastKeccak();
-  const local = await startPlayground({
-    ...{ useAnvil: true, directory: resolve(__dirname, "../../.data/bench-tables"), onProgress: console.log },
-    artifacts: async () => buildArtifacts(),
-  });
-  const options: PlayersOptions = { tables: TABLES, url: local.site.url, sequencer: local.site.sequencer };
-  const players = fork(resolve(__dirname, "tables/players.ts"), [JSON.stringify(options)]);
-  const results = await measure(local, players).finally(() => (players.kill(), local.stop()));
+  const { cost, figures } = await runSite(tables, Math.min(tables, options["sdk-tables"]));
+  const yardstick = await measureYardstick(DIRECTORY);
+  const results = {
+    tables,
+    gameCpuRatio: rounded(cost.game / yardstick.game),
+    moveCpuRatio: rounded(cost.move / yardstick.move),
+    gameCpuMs: rounded(cost.game),
+    moveCpuMs: rounded(cost.move),
+    yardstick: { gameCpuMs: rounded(yardstick.game), moveCpuMs: rounded(yardstick.move) },
+    ...figures,
+  };
   console.log(results);
-  if (process.argv[2] === undefined) record("tables", results);
+  if (process.argv.length === 2) record("tables", results);
 }
 
 void main().then(() => process.exit(0));
