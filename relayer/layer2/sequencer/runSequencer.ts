@@ -28,6 +28,7 @@ import type { StakeSource } from "./sequencerPorts";
 import { FileLogStore } from "./storage/fileLogStore";
 import { logScope, type LogStore } from "./storage/logPort";
 import { Sidecars } from "./posting/sidecars";
+import type { StakeReader } from "./quotas/stakeChanges";
 import { ChainStakes, NO_STAKES } from "./quotas/stakes";
 
 export interface SequencerRunDeps {
@@ -126,7 +127,7 @@ async function logStoreOf({ config, chainId, rollup, clock }: SequencerRunDeps):
   return new PostgresLogStore(config.postgres, scope, clock);
 }
 
-/** Returns the source of stakes. Any transaction or quota delegation can cause a read, so reads count as visitors'. */
+/** Returns the source of stakes. Any transaction or quota delegation can cause a read, so those count as visitors'. */
 export function stakesOf({
   config,
   rollup,
@@ -137,7 +138,12 @@ export function stakesOf({
   const visitors = config.visitorRpc && VisitorRpc.of("sequencer", config.visitorRpc, clock);
   const call: ChainReader["call"] = (to, data, signal) =>
     visitors?.call(undefined, to, data, signal) ?? reader.call(to, data, signal);
-  return new ChainStakes({ staking: config.staking, rollup }, { call }, clock);
+  const events: StakeReader = {
+    finalized: (...given) => reader.finalized(...given),
+    logs: (...given) => reader.logs(...given),
+    callAt: (...given) => reader.callAt(...given),
+  };
+  return new ChainStakes({ staking: config.staking, rollup }, { ...events, call }, clock);
 }
 
 /** Reads the rollup contract's constants, retrying for as long as the chain is unavailable. */

@@ -4,56 +4,165 @@ import { setImmediate as settle } from "node:timers/promises";
 import { COS_STAKING } from "../../../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../../../protocol/abi/gameRegistry";
 import { ChainStakes } from "../../../../../relayer/layer2/sequencer/quotas/stakes";
+import type { ChainLog, LogPage, VerifiedBlock } from "../../../../../runtime/ports";
 
-const [OWNER, ROLLUP] = [toBeHex(1, 20), toBeHex(2, 20)];
+const OWNER = toBeHex(1, 20);
+const ROLLUP = toBeHex(2, 20);
+const OTHER = toBeHex(3, 20);
+/** The interval at which the sequencer reads the staking contract's events. */
+const EVENTS_MS = 15_000;
+
+/** A staking contract in which `OWNER` has 7 of 100 staked COS. */
+class Chain {
+  now = 0;
+  /** The number of reads of an owner's stake. */
+  reads = 0;
+  /** If set, this replaces the response to every call at the latest block. */
+  response: string | Error | undefined;
+  /** The number of RPC endpoints that omit events. They are asked first. */
+  liars = 0;
+  block = 1n;
+  readonly stakes = new ChainStakes({ staking: ZeroAddress, rollup: ROLLUP }, this, { monotonic: () => this.now });
+  private readonly staked = new Map([
+    [OWNER, 7n],
+    [OTHER, 93n],
+  ]);
+  private readonly events: ChainLog[] = [];
+
+  /** Stakes a positive amount, or withdraws a negative one. Each owner's position is numbered like its address. */
+  change(owner: string, amount: bigint): void {
+    const position = BigInt(owner);
+    const log =
+      amount > 0n
+        ? COS_STAKING.encodeEventLog("Pledged", { position, owner, term: 0, amount, weight: amount, end: 0 })
+        : COS_STAKING.encodeEventLog("PledgeWithdrawn", { position, to: ROLLUP, amount: -amount });
+    this.staked.set(owner, (this.staked.get(owner) ?? 0n) + amount);
+    this.block += 1n;
+    this.events.push({ ...log, blockNumber: this.block } as unknown as ChainLog);
+  }
+
+  /** Returns an owner's share after a pause, once the reads that are then due have finished. */
+  shareAfter(pauseMs: number, owner = OWNER): Promise<number> {
+    this.now += pauseMs;
+    return this.stakes.readShare(owner);
+  }
+
+  async call(_to: string, data: string): Promise<string> {
+    this.reads += 1;
+    if (this.response instanceof Error) throw this.response;
+    if (this.response !== undefined) return this.response;
+    const [owner] = COS_STAKING.decodeFunctionData("stakedOf", data);
+    return toBeHex(this.staked.get(owner.toLowerCase()) ?? 0n, 32);
+  }
+
+  async finalized(): Promise<VerifiedBlock> {
+    return { number: this.block } as VerifiedBlock;
+  }
+
+  async callAt(_to: string, data: string): Promise<string> {
+    const call = COS_STAKING.parseTransaction({ data });
+    if (call?.name === "earningPeriodOf")
+      return COS_STAKING.dynamic.encodeFunctionResult(call.name, [[toBeHex(call.args[0], 20), 0, 0, 0, 0, 0]]);
+    const total = [...this.staked.values()].reduce((sum, stake) => sum + stake);
+    return toBeHex(total, 32);
+  }
+
+  async logs({ from, to, attempt }: { from: bigint; to: bigint; attempt: number }): Promise<LogPage> {
+    const logs = this.events.filter(({ blockNumber }) => blockNumber === from && attempt >= this.liars);
+    // Each page covers only one block while there are events.
+    return { logs, to: this.events.some(({ blockNumber }) => blockNumber > from) ? from : to };
+  }
+}
 
 function begin() {
-  const chain = { now: 0, reads: 0, response: toBeHex(7, 32) as string | Error };
-  const call = async (_to: string, data: string): Promise<string> => {
-    if (data === COS_STAKING.encodeFunctionData("totalStaked")) return toBeHex(100, 32);
-    chain.reads += 1;
-    if (chain.response instanceof Error) throw chain.response;
-    return chain.response;
-  };
-  const stakes = new ChainStakes({ staking: ZeroAddress, rollup: ROLLUP }, { call }, { monotonic: () => chain.now });
-  /** The share at a time, after the read that is due then. */
-  const shareAt = (now: number): Promise<number> => {
-    chain.now = now;
-    return stakes.readShare(OWNER);
-  };
-  return { chain, stakes, shareAt };
+  const chain = new Chain();
+  return { chain, stakes: chain.stakes };
 }
 
 describe("the stakes that a sequencer knows", () => {
-  it("are read once for all who ask at a time, and again after a minute", async () => {
-    const { chain, stakes, shareAt } = begin();
-    expect([stakes.shareOf(OWNER), await stakes.readShare(OWNER), stakes.shareOf(OWNER)]).to.deep.equal([
-      0, 0.07, 0.07,
-    ]);
-    chain.response = toBeHex(9, 32);
-    expect([await shareAt(59_999), chain.reads]).to.deep.equal([0.07, 1]);
-    expect([await shareAt(60_000), chain.reads]).to.deep.equal([0.09, 2]);
+  it("are read once for all who ask at a time", async () => {
+    const { chain, stakes } = begin();
+    await chain.shareAfter(0, OTHER);
+    const shares = [stakes.shareOf(OWNER), await stakes.readShare(OWNER), stakes.shareOf(OWNER)];
+    expect(shares).to.deep.equal([0, 0.07, 0.07]);
+    expect(chain.reads).to.equal(2);
   });
 
-  for (const [name, failure] of Object.entries({ fail: new Error("refused"), "answer nonsense": "0x" })) {
-    it(`stay while endpoints ${name}`, async () => {
-      const { chain, shareAt } = begin();
-      await shareAt(0);
-      chain.response = failure;
-      expect([await shareAt(60_000), await shareAt(600_000), chain.reads]).to.deep.equal([0.07, 0.07, 3]);
+  it("are read only twice while 1,000 players stay for an hour and other owners stake", async () => {
+    const { chain } = begin();
+    const players = Array.from({ length: 1_000 }, (_, number) => toBeHex(100 + number, 20));
+    for (let minute = 0; minute < 60; minute++) {
+      chain.now += 60_000;
+      chain.change(OTHER, 1n);
+      await Promise.all(players.map((player) => chain.shareAfter(0, player)));
+    }
+    expect(chain.reads).to.equal(2 * players.length);
+  });
+
+  it("follow a new stake and a withdrawal, and only the changed ones are read again", async () => {
+    const { chain } = begin();
+    const newcomer = toBeHex(4, 20);
+    const sharesAfter = async (pauseMs: number) => [
+      await chain.shareAfter(pauseMs, OWNER),
+      await chain.shareAfter(0, OTHER),
+      await chain.shareAfter(0, newcomer),
+    ];
+    expect(await sharesAfter(0)).to.deep.equal([0.07, 0.93, 0]);
+    chain.change(newcomer, 107n);
+    chain.change(OWNER, -7n);
+    expect(await sharesAfter(EVENTS_MS - 1)).to.deep.equal([0.07, 0.93, 0]);
+    expect(await sharesAfter(1)).to.deep.equal([0, 0.465, 0.535]);
+    expect(chain.reads).to.equal(5);
+  });
+
+  for (const [condition, liars, blocks, reads] of [
+    ["one RPC endpoint omits its event", 1, 0n, 3],
+    ["all RPC endpoints omit its event", Infinity, 0n, 4],
+    ["the sequencer was idle for a day", 0, 200_000n, 4],
+  ] as const) {
+    it(`follow a new stake although ${condition}`, async () => {
+      const { chain } = begin();
+      await chain.shareAfter(0);
+      await chain.shareAfter(0, OTHER);
+      chain.liars = liars;
+      chain.change(OWNER, 100n);
+      chain.block += blocks;
+      expect([await chain.shareAfter(EVENTS_MS), await chain.shareAfter(0, OTHER)]).to.deep.equal([0.535, 0.465]);
+      expect(chain.reads).to.equal(reads);
     });
   }
 
+  for (const [name, failure] of Object.entries({ fail: new Error("refused"), "answer nonsense": "0x" })) {
+    it(`stay while endpoints ${name}`, async () => {
+      const { chain } = begin();
+      await chain.shareAfter(0);
+      chain.response = failure;
+      chain.change(OWNER, 100n);
+      expect([await chain.shareAfter(60_000), await chain.shareAfter(600_000)]).to.deep.equal([0.035, 0.035]);
+      chain.response = undefined;
+      expect(await chain.shareAfter(5_000)).to.equal(0.535);
+    });
+  }
+
+  it("are corrected after a minute if the first response was wrong", async () => {
+    const { chain } = begin();
+    chain.response = toBeHex(50, 32);
+    expect(await chain.shareAfter(0)).to.equal(0.5);
+    chain.response = undefined;
+    expect(await chain.shareAfter(60_000)).to.equal(0.07);
+  });
+
   it("are none if the first read fails, which is repeated after five seconds", async () => {
-    const { chain, shareAt } = begin();
+    const { chain } = begin();
     chain.response = new Error("refused");
-    expect(await shareAt(0)).to.equal(0);
-    chain.response = toBeHex(7, 32);
-    expect([await shareAt(4_999), await shareAt(5_000)]).to.deep.equal([0, 0.07]);
+    expect(await chain.shareAfter(0)).to.equal(0);
+    chain.response = undefined;
+    expect([await chain.shareAfter(4_999), await chain.shareAfter(1)]).to.deep.equal([0, 0.07]);
   });
 
   it("include a game as soon as it is registered, and need no further read for it", async () => {
     const { chain, stakes } = begin();
+    chain.response = toBeHex(7, 32);
     expect(await stakes.hasGame(8n)).to.equal(false);
     chain.response = toBeHex(8, 32);
     expect(await stakes.hasGame(8n)).to.equal(true);
@@ -71,7 +180,7 @@ describe("the stakes that a sequencer knows", () => {
     // Each contract names the one at the next address.
     const call = async (to: string): Promise<string> =>
       BigInt(to) === BigInt(ROLLUP) + 3n ? coder.encode(outputs, [game]) : toBeHex(BigInt(to) + 1n, 32);
-    const stakes = new ChainStakes({ staking: ZeroAddress, rollup: ROLLUP }, { call }, { monotonic: () => 0 });
+    const { stakes } = Object.assign(new Chain(), { call });
     expect(stakes.developerOf(1n)).to.equal(undefined);
     await settle();
     expect(stakes.developerOf(1n)).to.equal(developer);
