@@ -11,11 +11,23 @@ import type { StoredRules } from "./storedRules";
 /** The maximum number of blocks whose L1 queue logs may remain unread while the queue's length is unchanged. */
 const UNREAD_BLOCKS = 200n;
 
+/** The effects of a batch that a hook has executed and found valid. */
+export interface ExecutedBatch {
+  /** The encoded leaves that the batch has written, by leaf index. An emptied leaf has no bytes. */
+  readonly leaves: ReadonlyMap<number, Uint8Array>;
+  readonly transactions: number;
+}
+
 /**
  * A hook that is called before each batch is executed, while the replica still holds the parent's state. If the hook
- * rejects, it is called again later with the same batch.
+ * rejects, it is called again later with the same batch. If it returns the batch's effects, the replica takes those
+ * instead of executing the batch.
  */
-export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSignal) => Promise<void>;
+export type BeforeBatch = (
+  batch: ReadyBatch,
+  replica: Replica,
+  signal: AbortSignal,
+) => Promise<ExecutedBatch | undefined>;
 
 /**
  * Follows a rollup by reading its contract at finalized blocks and re-executing every batch. It also applies rollbacks,
@@ -124,17 +136,22 @@ export class Follower {
     }
     for await (const batch of readAhead(places, replica.at.batch.state.queue, this.deps, block, signal)) {
       signal.throwIfAborted();
-      await this.deps.beforeBatch?.(batch, replica, signal);
-      if (!(await this.apply(batch))) return;
+      const executed = await this.deps.beforeBatch?.(batch, replica, signal);
+      if (!(await this.apply(batch, executed))) return;
       this.settle(block);
       await replica.save();
     }
   }
 
   /** Executes a batch. Returns false if the batch is invalid. */
-  private async apply({ posted, inputs }: ReadyBatch): Promise<boolean> {
+  private async apply({ posted, inputs }: ReadyBatch, executed: ExecutedBatch | undefined): Promise<boolean> {
     const { replica, emit } = this.deps;
     const { batch, hash } = posted;
+    if (executed !== undefined) {
+      replica.adopt(posted, executed.leaves);
+      emit({ kind: "batch_applied", number: batch.number, batchHash: hash, transactions: executed.transactions });
+      return true;
+    }
     const verdict = await replica.apply(posted, inputs);
     if (verdict.kind === "invalid") {
       this.found = verdict.proof;

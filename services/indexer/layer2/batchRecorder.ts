@@ -11,6 +11,7 @@ import { RelayerError } from "../../../runtime/errors";
 import type { Clock } from "../../../runtime/ports";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
+import type { ExecutedBatch } from "../../../relayer/layer2/follower/follower";
 import type { ReadyBatch } from "../../../relayer/layer2/follower/readAhead";
 import type { Replica } from "../../../relayer/layer2/replica/replica";
 import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
@@ -50,20 +51,22 @@ interface RecorderDeps {
 }
 
 /**
- * Re-executes the next batch on top of a replica's state. It stores the batch's transactions, the leaves that it
- * changed, and the data that a browser needs to replay it.
+ * Executes the next batch on top of a replica's state. It stores the batch's transactions, the leaves that it changed,
+ * and the data that a browser needs to replay it.
  *
  * No transactions or leaves are stored for an invalid batch, so nothing has to be rolled back after a fraud proof.
+ * @returns The effects of a valid batch, so that the replica need not execute it again. It is undefined if the batch is
+ * invalid or was stored before.
  */
 export async function recordBatch(
   deps: RecorderDeps,
   ready: ReadyBatch,
   { ledger, at }: Pick<Replica, "ledger" | "at">,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<ExecutedBatch | undefined> {
   const { store, readers, clock, config } = deps;
   const { batch, hash } = ready.posted;
-  if ((await store.entity("execution", hash)) !== undefined) return;
+  if ((await store.entity("execution", hash)) !== undefined) return undefined;
   const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
   const endings: Ending[] = [];
   const executed = await execute(readers, replay, ready, endings, signal);
@@ -112,6 +115,7 @@ export async function recordBatch(
     const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);
     await deleteHistory(inner, oldest, transactions + MORE_DELETED);
   });
+  return invalidSegment === undefined ? { leaves: replay.stored, transactions } : undefined;
 }
 
 /**
@@ -170,14 +174,17 @@ async function execute(
       time,
       transaction: keccak256(concat(parts)),
     };
+    const result = resultOf(replay, name, args, shares);
+    if (result !== undefined) {
+      endings.push({ ...result, time, key: place.key });
+      args.finished = { table: result.table, state: result.state };
+    }
     history.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
     if (args.sitter !== undefined)
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
       );
     if (name === "ItemBuy" && args.result === "Applied") countSale(changes, saleOf(replay, args));
-    const result = resultOf(replay, name, args, shares);
-    if (result !== undefined) endings.push({ ...result, time, key: place.key });
   };
   const slices = new TimeSlices();
   for (const segment of posted.segments) {

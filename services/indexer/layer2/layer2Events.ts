@@ -77,7 +77,8 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
       });
     }
   }
-  return { name: action.kind, args: gains.length > 0 ? { ...args, gains } : args, subjects };
+  if (gains.length > 0) args.gains = gains;
+  return { name: action.kind, args, subjects };
 }
 
 /**

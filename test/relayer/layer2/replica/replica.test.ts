@@ -61,6 +61,27 @@ describe("a replica", () => {
     }
   });
 
+  it("adopts a batch that was executed elsewhere only if its leaves give the batch's root", async () => {
+    const { crypto, first, made } = await ScriptedBatches.of(13, 1);
+    const [batch] = made as [ScriptedBatch];
+    const create = () => new Replica({ ledger: new Ledger(crypto), crypto, digests, rules }, new MemoryJournal(first));
+    const executor = create();
+    await executor.apply(batch, batch.inputs);
+    const leaves = new Map<number, Uint8Array>();
+    for (let index = 1; index < executor.ledger.nextLeaf; index++)
+      leaves.set(index, executor.ledger.bytes(index) ?? new Uint8Array());
+
+    const replica = create();
+    const before = replica.ledger.state();
+    const incomplete = new Map([...leaves].slice(1));
+    expect(await codeOf(Promise.resolve().then(() => replica.adopt(batch, incomplete)))).to.equal("STATE_DAMAGED");
+    expect(replica.ledger.state()).to.deep.equal(before);
+    replica.adopt(batch, leaves);
+    expect(replica.ledger.state()).to.deep.equal(executor.ledger.state());
+    replica.rollBack(0n);
+    expect(replica.ledger.state()).to.deep.equal(before);
+  });
+
   describe("that verifies signatures in another thread", () => {
     let batches: ScriptedBatches;
     /** Batch 1. Its first segment has only deposits, and the other two have transfers. */
