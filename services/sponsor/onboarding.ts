@@ -15,7 +15,7 @@ import { checkDeposit, type DepositCheck, type VaultReader } from "../../sdk/lay
 import { payable } from "../../sdk/layer2/l2Account";
 import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
-import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
+import type { LeafNamed, Submitted } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
 import { ACCOUNT_CHARGE } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
@@ -26,6 +26,10 @@ import { GWEI, gweiOf } from "./sponsorTables";
 const ACCOUNT_FUNDS = GWEI;
 /** Number of attempts to send a transfer. Retries are needed because another process may use the same layer 2 nonce. */
 const ATTEMPTS = 3;
+/** The rejection codes that a competing transfer with the same nonce causes. */
+const NONCE_CONFLICTS = ["NONCE_USED", "NONCE_AHEAD", "FORGED"];
+/** Maximum number of transfers that are submitted together. It fits into a signer's burst quota. */
+const MAX_TOGETHER = 32;
 /** Maximum number of onboarding requests that may wait in the queue. */
 const MAX_WAITING = 100;
 /** The smallest percentage of the queue that one IP address may fill, which is enough for a school class. */
@@ -62,6 +66,25 @@ interface Grant {
   isNeeded(held: Balance | undefined): Promise<boolean>;
 }
 
+/** A player's request that waits in the queue. */
+interface Waiting {
+  readonly owner: string;
+  readonly client: Requester;
+  readonly grant: Grant;
+  attempts: number;
+  /** Called with true when the transfer is accepted, and with false if the player needs none. */
+  readonly resolve: (isSent: boolean) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** A signed transfer that has been charged to its client token and to the budget. */
+interface Prepared {
+  readonly request: Waiting;
+  readonly signed: Uint8Array;
+  /** Reverses those charges. */
+  readonly refund: () => Promise<void>;
+}
+
 /** Returns what a transfer uses a client token for. A gift to a player without a balance also opens an account. */
 const purposesOf = ({ purpose }: Grant, held: Balance | undefined): Grant["purpose"][] =>
   held === undefined ? ["accounts", purpose] : [purpose];
@@ -77,11 +100,13 @@ export class Onboarding {
   private readonly hasGifts: boolean;
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
+  private queue: readonly Waiting[] = [];
+  /** The number of requests that are in the queue or in the current round. */
   private waiting = 0;
   /** Counts the unanswered requests of each IPv4 address or IPv6 /48. */
   private readonly pending: ClientCounter;
-  /** The transfer that is in progress, or the most recent one. */
-  private lastTransfer: Promise<string | undefined> | undefined;
+  /** The round of transfers that is in progress, or the most recent one. It never rejects. */
+  private lastRound: Promise<void> | undefined;
   private restored: Promise<bigint | undefined> | undefined;
   /** The monotonic time until which transfers are rejected because the remote signer has failed. */
   private pausedUntil = -Infinity;
@@ -242,7 +267,7 @@ export class Onboarding {
       // A used token enters the queue only if it can still buy this transfer.
       if ((await this.boughtWith(client)).length > 0) {
         // The request may be a repeat of the one whose transfer is in progress.
-        await this.lastTransfer?.catch(() => undefined);
+        await this.lastRound;
         if (!(await this.qualifies(await this.richest(owner), client, grant))) return false;
       }
       return await this.grantInTurn(owner, client, grant);
@@ -259,18 +284,67 @@ export class Onboarding {
   private async grantInTurn(owner: string, client: Requester, grant: Grant): Promise<boolean> {
     if (this.waiting >= MAX_WAITING) throw queueFull();
     this.waiting++;
-    const sending = this.mutex.runExclusive(async () => {
-      for (let attempt = 1; ; attempt++) {
-        const held = await this.richest(owner);
-        if (!(await this.qualifies(held, client, grant))) return false;
-        this.lastTransfer = this.transfer(owner, held, client, grant);
-        const rejection = await this.lastTransfer;
-        if (rejection === undefined) return true;
-        if (attempt === ATTEMPTS || (rejection !== "NONCE_USED" && rejection !== "FORGED"))
-          throw new HttpError(503, "BUSY", `The sequencer rejected the transfer: ${rejection}`);
+    const sent = new Promise<boolean>((resolve, reject) => {
+      this.queue = [...this.queue, { owner, client, grant, attempts: 0, resolve, reject }];
+    });
+    void this.mutex.runExclusive(async () => {
+      while (this.queue.length > 0) {
+        const round = this.takeRound();
+        this.lastRound = this.sendRound(round).catch((error: unknown) => round.forEach(({ reject }) => reject(error)));
+        await this.lastRound;
       }
     });
-    return sending.finally(() => this.waiting--);
+    return sent.finally(() => this.waiting--);
+  }
+
+  /**
+   * Removes the next requests from the queue. New accounts are submitted together. A gift is submitted alone, because
+   * only the first nonce of a round is certain to compete with an earlier transfer whose outcome is unknown.
+   */
+  private takeRound(): readonly Waiting[] {
+    const round: Waiting[] = [];
+    for (const request of this.queue) {
+      const isAccount = request.grant.purpose === "accounts";
+      if (round.length === 0 && !isAccount) {
+        round.push(request);
+        break;
+      }
+      const isRepeat = round.some(({ owner }) => owner === request.owner);
+      if (isAccount && !isRepeat && round.length < MAX_TOGETHER) round.push(request);
+    }
+    this.queue = this.queue.filter((request) => !round.includes(request));
+    return round;
+  }
+
+  /** Signs the transfers that a round's players still need, and submits them in one request. */
+  private async sendRound(round: readonly Waiting[]): Promise<void> {
+    // Read the purse first. Any earlier transfer has then either arrived, or competes for the purse's next nonce.
+    const purse = await this.readPurse();
+    const balances = await Promise.all(round.map(({ owner }) => this.richest(owner)));
+    const transfers: Prepared[] = [];
+    for (const [at, request] of round.entries()) {
+      // Every transfer before this one is of one wei.
+      const ahead = BigInt(transfers.length);
+      const left = purse && { ...purse, nonce: purse.nonce + ahead, amount: purse.amount - ahead };
+      const prepared = await this.prepare(request, balances[at], left).catch(request.reject);
+      if (prepared === undefined) request.resolve(false);
+      else transfers.push(prepared);
+    }
+    if (transfers.length === 0) return;
+    const rejections = await this.submit(transfers.map(({ signed }) => signed));
+    const repeated: Waiting[] = [];
+    for (const [at, { request, refund }] of transfers.entries()) {
+      const rejection = rejections[at];
+      if (rejection === undefined) {
+        request.resolve(true);
+        continue;
+      }
+      await refund();
+      request.attempts += 1;
+      if (request.attempts < ATTEMPTS && NONCE_CONFLICTS.includes(rejection)) repeated.push(request);
+      else request.reject(new HttpError(503, "BUSY", `The sequencer rejected the transfer: ${rejection}`));
+    }
+    this.queue = [...repeated, ...this.queue];
   }
 
   /** Returns false if the player needs no transfer. Throws if the budget or the client token does not cover it. */
@@ -289,10 +363,16 @@ export class Onboarding {
     return (await rows.where("until", ">=", BigInt(clock.now())).execute()).map(({ purpose }) => purpose);
   }
 
-  /** Signs and submits a transfer. Returns the error code if the sequencer rejects it. */
-  private async transfer(owner: string, held: Balance | undefined, client: Requester, grant: Grant) {
-    const { purpose, amount } = grant;
-    const purse = await this.readPurse();
+  /**
+   * Signs a transfer, and charges it to the client token and the budget. The charge comes before the submission, because
+   * the transfer may be executed even if the response is lost or this process exits.
+   * @returns Undefined if the player needs no transfer.
+   */
+  private async prepare(request: Waiting, held?: Balance, purse?: Balance): Promise<Prepared | undefined> {
+    const { budget } = this.deps;
+    const { owner, client, grant } = request;
+    const { purpose, amount, charge } = grant;
+    if (!(await this.qualifies(held, client, grant))) return undefined;
     if (purse === undefined || purse.amount < amount + (purpose === "gifts" ? ACCOUNT_FUNDS / 2n : 0n)) {
       throw new HttpError(
         503,
@@ -300,23 +380,26 @@ export class Onboarding {
         "The sponsor's layer 2 balance is too low. Contact the site's operator.",
       );
     }
-    const [from, to] = [purse.index, getBytes(owner)];
+    const from = purse.index;
+    const to = getBytes(owner);
     const signed = await this.signUnlessPaused(() =>
       held === undefined
         ? this.sign(purse, { kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
         : this.sign(purse, { kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }),
     );
-    // Any earlier transfer to this player has either arrived by now, or competes with this one for the same nonce.
-    if ((await this.richest(owner))?.amount !== held?.amount) return "NONCE_USED";
     const release = await this.useToken(client, purposesOf(grant, held));
-    const rejection = await this.submit(signed, shareOf(client), grant);
-    if (rejection !== undefined) await release();
-    return rejection;
+    const { day } = budget;
+    await budget.spend(purpose, shareOf(client), charge);
+    const refund = async (): Promise<void> => {
+      await budget.refund(purpose, shareOf(client), gweiOf(charge), day);
+      await release();
+    };
+    return { request, signed, refund };
   }
 
   /**
-   * Signs a transaction with the nonce that follows the purse's last executed transaction. The sequencer's next nonce
-   * is not safe here, because it skips transactions that wait in the mempool, and one of them may pay the same player.
+   * Signs a transaction with a nonce that is counted from the purse's last executed transaction. The sequencer's next
+   * nonce is not safe here, because it skips transactions that wait in the mempool, and one of them may pay the same player.
    */
   private async sign({ account, nonce }: Balance, unsigned: Transaction, context: LeafContext): Promise<Uint8Array> {
     const transaction = { ...unsigned, signerSlot: 0 };
@@ -364,20 +447,20 @@ export class Onboarding {
   }
 
   /**
-   * Charges a transfer to the budget, and then submits it. The charge comes first because the transfer may be executed
-   * even if the response is lost or this process exits.
+   * Submits transfers, and returns the error code of each one that the sequencer rejects.
+   * @throws An `SdkError` if their outcome is unknown.
    */
-  private async submit(signed: Uint8Array, share: string, { purpose, charge }: Grant): Promise<string | undefined> {
-    const { sequencer, budget } = this.deps;
-    const { day } = budget;
-    await budget.spend(purpose, share, charge);
-    const rejection = await sequencer.submit([signed]).then(
-      ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no response")),
-      (error: SdkError) =>
-        error.code === "SEQUENCER_REJECTED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
-    );
-    if (rejection !== undefined) await budget.refund(purpose, share, gweiOf(charge), day);
-    return rejection;
+  private async submit(signed: readonly Uint8Array[]): Promise<readonly (string | undefined)[]> {
+    const codeOf = (result: Submitted | undefined): string | undefined =>
+      result !== undefined && "status" in result ? undefined : (result?.error ?? "no response");
+    try {
+      const results = await this.deps.sequencer.submit(signed);
+      return signed.map((_, at) => codeOf(results[at]));
+    } catch (error) {
+      const isRejected = error instanceof SdkError && error.code === "SEQUENCER_REJECTED";
+      if (!isRejected || !(Number(error.context.status) < 500)) throw error;
+      return signed.map(() => error.code);
+    }
   }
 
   /** Returns the number of layer 2 leaves at the first start after the database was restored, if it ever was. */

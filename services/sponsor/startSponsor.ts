@@ -14,6 +14,7 @@ import { warnOfSlowRecovery } from "../../relayer/layer2/speed/slowRecoveryWarni
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
+import { serviceFetch } from "../../runtime/http/fetchFor";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -78,7 +79,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     ...{ config, rollup, db, runner, reader, clock, log },
     budget: new Budget(db, config, clock),
     account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
-    sequencer: new SequencerApi(config.sequencer, fetch),
+    sequencer: new SequencerApi(config.sequencer, serviceFetch),
   };
   const onboarding = new Onboarding(deps, await walletSigner(context.senderKey as Key, { chainId, rollup }), chainId);
   const duties = {

@@ -127,6 +127,28 @@ describe("The sponsor's guests", () => {
       expect(await Promise.all(gifts)).to.deep.equal(Array(30).fill(config.gift));
     }));
 
+  it("get their accounts from a few submissions if thirty sign up at once", () =>
+    funded(async (scene) => {
+      const sizes: number[] = [];
+      const submit: SequencerApi["submit"] = (signed) => {
+        sizes.push(signed.length);
+        return scene.api.submit(signed);
+      };
+      const [onboarding] = await twoProcesses({ api: Object.assign(Object.create(scene.api), { submit }) }, 56n);
+      const players = Array.from({ length: 30 }, newPlayer);
+      await Promise.all([...players, ...players.slice(0, 5)].map((player) => onboarding.open(player, client())));
+      for (const player of players) expect(await amountsOf(scene, player)).to.deep.equal([1n]);
+      expect(sizes.length).to.be.at.most(3);
+    }));
+
+  it("get an account each from two processes that submit several at once", () =>
+    funded(async (scene) => {
+      const [one, other] = await twoProcesses(scene, 56n);
+      const players = Array.from({ length: 9 }, newPlayer);
+      await Promise.all(players.map((player, at) => (at < 3 ? one : other).open(player, client())));
+      for (const player of players) expect(await amountsOf(scene, player)).to.deep.equal([1n]);
+    }));
+
   it("get accounts when the gifts have run out, up to the limits for accounts [SPONSOR-4]", () =>
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 97n, { dailyGifts: 0n, dailyAccounts: 2, accountsPerIp: 1 });
