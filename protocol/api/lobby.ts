@@ -1,6 +1,6 @@
 /**
- * The path of a site's matchmaking lobby. It accepts WebSocket connections for the messages defined below, and `GET`
- * requests that list the waiting players.
+ * The path of a site's matchmaking lobby. It accepts `GET` requests that list the waiting players, and WebSocket
+ * connections for the messages defined below. Such a connection also serves the messages of `CHANGES_PATH`.
  */
 export const LOBBY_PATH = "/lobby";
 /**
@@ -68,8 +68,14 @@ export type FromLobby =
    * seat, and the client should leave that table.
    */
   | { readonly type: "waiting" }
-  | { readonly type: "open"; readonly guests: readonly string[] }
-  | { readonly type: "join"; readonly session: number }
+  /**
+   * The player is to open a table. `game` is the game's leaf in the sequencer's JSON format, and `time` is layer 1's
+   * Unix time. The client reads them itself if they are absent.
+   */
+  | { readonly type: "open"; readonly guests: readonly string[]; readonly game?: unknown; readonly time?: number }
+  /** The player is to join the session at this leaf index. `table` is that session in the sequencer's JSON format. */
+  | { readonly type: "join"; readonly session: number; readonly table?: unknown; readonly time?: number }
+  /** The game has started. The connection can now be used for another ticket, starting with `hello`. */
   | { readonly type: "begun" }
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
   | {

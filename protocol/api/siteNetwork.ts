@@ -16,12 +16,17 @@ export const WORLD_FILE = "world.html";
  * - `indexer`, for any indexed event.
  * - An address or a hash, in lower case.
  * - `table:` followed by the leaf index of a game session.
+ * - `result:` followed by a table's name, for the posting of its result.
  */
 export const CHANGES_PATH = "/changes";
-/** A topic that has changed. A table's topic may be paired with its session, in the sequencer's JSON format. */
-export type Change = string | readonly [topic: string, session: unknown];
+export const RESULT_TOPIC = "result:";
+/**
+ * A topic that has changed. A table's topic may be paired with its session, in the sequencer's JSON format, and a
+ * result's topic with the final game state, in hex.
+ */
+export type Change = string | readonly [topic: string, pushed: unknown];
 /** The maximum number of topics that one client can subscribe to. */
-export const MAX_TOPICS = 16;
+export const MAX_TOPICS = 24;
 
 /** A period in which a game's free tables award points (COS paper, 9.2). Times are in Unix seconds. */
 export interface Tournament {

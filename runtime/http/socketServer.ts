@@ -7,7 +7,7 @@ import type { ClientCapacity } from "./clientLimits";
 import { FairCounter } from "./fairShare";
 
 /** Default maximum number of connections, in total and for each client and IP address. */
-const MAX_CONNECTIONS = 2_000;
+export const MAX_CONNECTIONS = 2_000;
 const CAPACITY: ClientCapacity = { perClient: 64, perAddress: 256 };
 /** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
 const MAX_BUFFERED = 4 * 1_048_576;

@@ -13,6 +13,7 @@ export type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 export { enter, keyOwner, memoryKeyStore, type PlayerAccount, type KeyStore } from "../site/playerAccount";
 export { findTable, playBots } from "../site/lobby";
 export { logIn, type Login, type LoginOptions } from "../site/logIn";
+export type { FoundTable } from "../site/seatToken";
 export { ServerError, ask, type Server } from "../site/server";
 export { Table, type TableView } from "../site/table";
 export { tablesOffered } from "../site/tableSettings";

@@ -11,7 +11,7 @@ import type { Exit, FillOffer } from "./exit";
 import { hashing } from "./l2Domain";
 import { L2Sender, keySlot } from "./l2Sender";
 import type { L2Signer } from "./l2Signer";
-import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, L2Session } from "./sequencerApi";
+import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, L2Holder, L2Session } from "./sequencerApi";
 import {
   NO_ITEM,
   gameContext,
@@ -117,7 +117,7 @@ export function payable(amount: bigint): bigint {
  *
  * Balances, items and sessions are leaves of the layer 2 state tree, and transactions refer to them by index. Because
  * the sequencer is not trusted, methods also take what you expect a leaf to contain, such as its owner or asset. If the
- * leaf differs, the method throws `TERMS_CHANGED` and signs nothing.
+ * leaf differs, the method throws `TERMS_CHANGED`. No signature is ever valid for other contents than the expected ones.
  *
  * A method that sends a transaction resolves when the sequencer has accepted it, which is not finality. Use `reached`
  * to wait for a later status, and see `send` for the errors that all of these methods can throw. Amounts are in the
@@ -147,14 +147,17 @@ export class L2Account {
    * a retry cannot be executed twice.
    *
    * @param signer The account's owner, or one of its session keys.
+   * @param known A recent copy of the account. With it, the first seat at a free table takes only one request.
    */
   constructor(
     private readonly sequencer: SequencerApi,
     /** The leaf index of the account. */
     readonly index: number,
     private readonly signer: L2Signer,
+    known?: L2Holder,
   ) {
     this.sender = new L2Sender(sequencer, index, signer, this);
+    if (known !== undefined) this.sender.remember(known);
   }
 
   /**
@@ -385,6 +388,7 @@ export class L2Account {
       guests,
       (bytes) => ({ kind: "SessionOpen", balance, game: game.index, setup, ...common, ...seats, guests: bytes }),
       { ...gameContext(game), id: item.id },
+      terms.stake === 0n,
     );
     const opening = openingOf(signedAs, signedAs.slot, setup, hashing);
     const session = { index, opening, game, seats: players, guests: owners, state: hexlify(setup), items, ...common };
@@ -402,10 +406,9 @@ export class L2Account {
    * @param item The item that the player brings to the game. Defaults to none.
    */
   async joinSession(session: ShownSession, balance: number, validUntil: bigint, item = NO_ITEM): Promise<Receipt> {
-    return this.send(
-      { kind: "SessionJoin", session: session.index, balance, item: item.index, validUntil },
-      sessionContext(session, item),
-    );
+    const join = { kind: "SessionJoin", session: session.index, balance, item: item.index, validUntil } as const;
+    const submit = () => this.sender.submit(join, sessionContext(session, item), session.stake === 0n);
+    return (await this.queue.runExclusive(submit)).receipt;
   }
 
   /**
@@ -573,10 +576,15 @@ export class L2Account {
    * Submits a transaction that creates a state leaf, and returns the leaf's index along with the receipt. `build`
    * receives the resolved addresses of `accounts`, concatenated.
    */
-  private create(accounts: readonly string[], build: (addresses: Uint8Array) => Transaction, expected: LeafContext) {
+  private create(
+    accounts: readonly string[],
+    build: (addresses: Uint8Array) => Transaction,
+    expected: LeafContext,
+    isFree = false,
+  ) {
     return this.queue.runExclusive(async () => {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
-      const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected);
+      const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected, isFree);
       const [index] = receipt.leaves;
       if (index === undefined || signedAs === undefined)
         throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });

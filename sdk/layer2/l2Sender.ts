@@ -1,4 +1,4 @@
-import { hexlify, keccak256 } from "ethers";
+import { getBytes, hexlify, keccak256 } from "ethers";
 import type { Leaf, LeafOf, SessionLeaf } from "../../protocol/layer2/ledger/leaves";
 import { leftSeat } from "../../protocol/layer2/transactions/signing";
 import {
@@ -11,7 +11,7 @@ import {
 import { SdkError } from "../errors";
 import { leafContextFor } from "./leafContextFor";
 import type { L2Signer } from "./l2Signer";
-import type { SequencerApi, Receipt } from "./sequencerApi";
+import type { L2Holder, SequencerApi, Receipt } from "./sequencerApi";
 
 /**
  * The account and nonce that a transaction is signed with, plus the signer's key slot. Slot 0 is the account's owner.
@@ -20,10 +20,25 @@ interface SignedAs extends SignerAccount {
   readonly slot: number;
 }
 
+/** A signed transaction, with the nonce counter that it uses (see `counterOf`). */
+interface Signed {
+  readonly signed: Uint8Array;
+  readonly signedAs: SignedAs;
+  readonly counter: string;
+}
+
+/** An accepted transaction. `signedAs` is absent if it needs no signature. */
+interface Sent {
+  readonly receipt: Receipt;
+  readonly signedAs?: SignedAs;
+}
+
 const ACCOUNT = "account";
 const RESEND_PAUSE_MS = 500;
 /** The rejection codes that describe the sequencer's condition and say nothing about the transaction. */
 export const TEMPORARY_REJECTIONS: readonly string[] = ["BUSY", "L1_UNAVAILABLE", "RATE_LIMITED"];
+/** The rejection codes with which a transaction fails if its nonce or leaf context is out of date. */
+const STALE_REJECTIONS: readonly unknown[] = ["NONCE_USED", "NONCE_AHEAD", "FORGED", "UNKNOWN_LEAF"];
 
 /**
  * Signs and submits one account's transactions. It tracks nonces so that a dishonest sequencer cannot get both a
@@ -34,6 +49,8 @@ export class L2Sender {
   private readonly known = new Map<number, Leaf | undefined>();
   /** The highest account nonce that this sender has signed, together with the key slot that it belongs to. */
   private highest: SignedAs | undefined;
+  /** The account nonce that is next, unless another client has used it in the meantime. */
+  private next: SignedAs | undefined;
   /**
    * The last signed transaction that the sequencer has not acknowledged, for each nonce counter. A counter belongs
    * either to a seat or to the account (see `counterOf`).
@@ -47,23 +64,56 @@ export class L2Sender {
     private readonly settings: { readonly resendMs: number },
   ) {}
 
-  /** Signs a transaction and submits it to the sequencer. It throws the same errors as `L2Account.send`. */
-  async submit(
-    transaction: Transaction,
-    expected: LeafContext,
-  ): Promise<{ readonly receipt: Receipt; readonly signedAs?: SignedAs }> {
+  /** Remembers the signer's next nonce from a copy of the account. */
+  remember({ owner, nonce, keys }: L2Holder): void {
+    const slot = [owner, ...keys.map(({ address }) => address)].indexOf(this.signer.address.toLowerCase());
+    if (slot >= 0)
+      this.next = { holder: this.index, owner: getBytes(owner), slot, nonce: keys[slot - 1]?.nonce ?? nonce };
+  }
+
+  /**
+   * Signs a transaction and submits it to the sequencer. It throws the same errors as `L2Account.send`.
+   * @param isFree True if the transaction risks no funds, and `expected` is its complete leaf context. It is then signed
+   *   without any read, and signed again if that turns out to be stale. A dishonest sequencer could execute both copies.
+   */
+  async submit(transaction: Transaction, expected: LeafContext, isFree = false): Promise<Sent> {
     if (!TRANSACTIONS[transaction.kind].signed) {
       return { receipt: await this.deliver(transaction, encodeSigned({ transaction, signature: undefined })) };
     }
-    const { signed, signedAs, counter } = await this.signNext(transaction, expected);
+    const sent = isFree ? await this.submitFromMemory(transaction, expected) : undefined;
+    return sent ?? this.submitSigned(transaction, await this.signNext(transaction, expected));
+  }
+
+  /** Submits a transaction with the remembered nonce. Returns `undefined` if there is none, or if it is stale. */
+  private async submitFromMemory(transaction: Transaction, leafContext: LeafContext): Promise<Sent | undefined> {
+    const { next: signedAs, highest } = this;
+    if (signedAs === undefined || this.open.has(ACCOUNT)) return undefined;
+    if (highest?.slot === signedAs.slot && signedAs.nonce < highest.nonce) return undefined;
+    const signed = await this.sign(transaction, leafContext, signedAs);
+    this.highest = signedAs;
+    try {
+      return await this.submitSigned(transaction, { signed, signedAs, counter: ACCOUNT });
+    } catch (error) {
+      if (!(error instanceof SdkError) || error.code === "SEQUENCER_UNAVAILABLE") throw error;
+      // The nonce was never confirmed, so it must not affect the next transaction.
+      this.open.delete(ACCOUNT);
+      this.highest = highest;
+      this.next = undefined;
+      if (error.code !== "L2_REJECTED" || !STALE_REJECTIONS.includes(error.context.error)) throw error;
+      return undefined;
+    }
+  }
+
+  private async submitSigned(transaction: Transaction, { signed, signedAs, counter }: Signed): Promise<Sent> {
     this.open.set(counter, { ...signedAs, hash: keccak256(signed) });
     const receipt = await this.deliver(transaction, signed, signedAs.nonce);
     this.open.delete(counter);
+    if (counter === ACCOUNT) this.next = { ...signedAs, nonce: signedAs.nonce + 1n };
     if (transaction.kind === "ChangeOwner") this.known.clear();
     return { receipt, signedAs };
   }
 
-  async signNext(transaction: Transaction, expected: LeafContext) {
+  async signNext(transaction: Transaction, expected: LeafContext): Promise<Signed> {
     const leafContext = await this.leafContext(transaction, expected);
     const signedAs = await this.nextSigner(transaction);
     const counter = counterOf(transaction, leafContext);

@@ -195,6 +195,24 @@ export type L2Session = z.infer<typeof SESSION>;
 /** Parses a session that was pushed over a WebSocket. Returns `undefined` if the value is not a valid session. */
 export const parseSession = (json: unknown): L2Session | undefined => SESSION.safeParse(json).data;
 
+const MOVE = SESSION.pick({ opening: true, state: true, deadline: true, endsBy: true, extensions: true }).extend({
+  nonces: z.array(whole),
+});
+/** Parses the fields that a move has changed in a session. Returns `undefined` if the value is malformed. */
+export const parseMove = (json: unknown): z.infer<typeof MOVE> | undefined => MOVE.safeParse(json).data;
+
+/** Parses a game's leaf that was sent over a WebSocket. Returns `undefined` if the value is malformed. */
+export const parseGame = (json: unknown): LeafNamed<"Game"> | undefined => GAME.safeParse(json).data;
+
+/**
+ * Parses the results of submitting one transaction over a WebSocket. Returns `undefined` if they are malformed or about
+ * another transaction.
+ */
+export function parseSubmitted(results: unknown, signed: Uint8Array): Submitted | undefined {
+  const result = RESULTS.safeParse({ results }).data?.results[0];
+  return result?.hash === keccak256(signed) ? result : undefined;
+}
+
 const BATCH = z.object({
   number: whole,
   parent: hex,

@@ -1,28 +1,24 @@
 import { BOTS_PATH } from "../../protocol/api/bots";
-import {
-  LOBBY_PATH,
-  SIT_MS,
-  START_SECONDS,
-  ticketMessage,
-  type FromLobby,
-  type ToLobby,
-  type MatchmakingTicket,
-} from "../../protocol/api/lobby";
+import { SIT_MS, START_SECONDS, ticketMessage, type FromLobby, type MatchmakingTicket } from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
-import type { L2Session } from "../layer2/sequencerApi";
+import { parseGame, parseSession, type L2Session } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
-import { ensureToken } from "./clientToken";
+import { fetcherOf } from "./clientToken";
 import { after } from "./layer1";
-import { ServerError, ask, socketAt, type Server } from "./server";
+import { requestSeat, type FoundTable } from "./seatToken";
+import { ServerError, ask, type Server } from "./server";
+import { visitLobby, type LobbyVisit } from "./siteSocket";
 import { waitsOn } from "./tableSettings";
 
 const RETRY_MS = 700;
 /** The number of attempts to read a table at which the player may have a seat. */
 const READ_ATTEMPTS = 30;
 const MAX_PAUSE_MS = 8_000;
+
+type Offer<Type extends "open" | "join"> = Extract<FromLobby, { readonly type: Type }>;
 
 /** Options of `findTable`. */
 export interface Seeking {
@@ -57,7 +53,7 @@ export interface Seeking {
  * one wager at risk. If a table fails to start, a free ticket goes back into the queue, but a ticket with a wager
  * throws.
  *
- * @returns The ID of the running session, or `undefined` if `signal` was aborted before a game started. Aborting while
+ * @returns The running table, or `undefined` if `signal` was aborted before a game started. Aborting while
  *   the player is joining or seated at a table with a wager leaves that table and throws `NOBODY_SAT` instead.
  * @throws `ServerError` with one of these codes:
  * - `NO_GAME`: the game is not listed on layer 2 for BNB.
@@ -76,7 +72,7 @@ export interface Seeking {
  * const session = await findTable({ server, player, ticket: free, signal });
  * ```
  */
-export async function findTable(seeking: Seeking): Promise<SessionId | undefined> {
+export async function findTable(seeking: Seeking): Promise<FoundTable | undefined> {
   const seat = new Seat(seeking);
   for (let failures = 0; !seeking.signal.aborted; failures++) {
     const failure = await visit(seeking, seat).catch((error: unknown) => error);
@@ -94,7 +90,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
  * toward tournaments or the quests that the site claims for its players.
  *
  * @param seeking As for `findTable`. The ticket's `players` are the bots, one for each other seat. See `botsOf`.
- * @returns The ID of the running session.
+ * @returns The running table.
  * @throws `ServerError` with `NOT_FOR_BOTS` if the table has a wager or the bots do not play the game, `BOTS_BUSY` if
  *   they could not take their seats, or `TOO_MANY_BOT_GAMES` if the player has three such games running. The player
  *   has left the table by then.
@@ -104,13 +100,13 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
  * const session = await playBots({ server, player, ticket: { ...free, players } });
  * ```
  */
-export async function playBots(seeking: Omit<Seeking, "signal">): Promise<SessionId> {
+export async function playBots(seeking: Omit<Seeking, "signal">): Promise<FoundTable> {
   const { server, player, ticket, onStage } = seeking;
   if (ticket.stake !== "0") throw new ServerError("NOT_FOR_BOTS");
   const seat = new Seat({ ...seeking, signal: new AbortController().signal });
   onStage?.("sitting");
   const failure = await seat
-    .open(ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [])
+    .open({ guests: ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [] })
     .then(async (session) => void (await ask(server, BOTS_PATH, { session })))
     .catch((error: unknown) => error);
   const table = await seat.resolve();
@@ -118,41 +114,46 @@ export async function playBots(seeking: Omit<Seeking, "signal">): Promise<Sessio
   return table;
 }
 
-/** Runs one WebSocket connection to the lobby, until the socket closes, the game starts or a step fails. */
+/** Submits the ticket on one connection to the lobby, until that closes, the game starts or a step fails. */
 async function visit({ server, player, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
-  await ensureToken(server);
-  if (signal.aborted) return;
-  const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
-  const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
-  let [isOver, end] = [false, (): void => undefined];
+  const mutex = new Mutex();
+  let lobby: LobbyVisit | undefined;
+  let isOver = false;
+  let hasBegun = false;
+  let end = (): void => undefined;
+  let fail = (_error: unknown): void => undefined;
+  const ended = new Promise<void>((resolve, reject) => {
+    end = resolve;
+    fail = reject;
+  });
   const take = async (message: FromLobby): Promise<void> => {
     if (isOver) return;
     if (message.type === "rejected") throw new ServerError(message.error);
     if (message.type === "challenge") {
       const signature = await player.signText(ticketMessage(message.challenge, ticket));
-      send({ type: "ticket", ticket, account: player.account.index, signature });
+      lobby?.send({ type: "ticket", ticket, account: player.account.index, signature });
     } else if (message.type === "open" || message.type === "join") {
       onStage?.("sitting");
-      const session = await (message.type === "open" ? seat.open(message.guests) : seat.join(message.session));
-      if (session !== undefined) send({ type: "seated", session });
-    } else if (message.type === "begun" || (await seat.resolve()) !== undefined) end();
-    else onStage?.("waiting");
+      const session = await (message.type === "open" ? seat.open(message) : seat.join(message));
+      if (session !== undefined) lobby?.send({ type: "seated", session });
+    } else {
+      hasBegun = message.type === "begun";
+      // The connection is still in use while the seat is confirmed, so it stays open for the game.
+      if ((await seat.resolve()) !== undefined || hasBegun) end();
+      else onStage?.("waiting");
+    }
   };
   try {
-    await new Promise<void>((resolve, reject) => {
-      end = resolve;
-      signal.addEventListener("abort", end);
-      for (const type of ["close", "error"] as const)
-        socket.addEventListener(type, () => void mutex.waitForUnlock().then(end));
-      socket.addEventListener("open", () => send({ type: "hello" }));
-      socket.addEventListener("message", ({ data }) =>
-        mutex.runExclusive(async () => take(JSON.parse(String(data)) as FromLobby)).catch(reject),
-      );
+    signal.addEventListener("abort", end);
+    lobby = await visitLobby(server, {
+      onMessage: (message) => void mutex.runExclusive(() => take(message)).catch(fail),
+      onClose: () => void mutex.waitForUnlock().then(end),
     });
+    await ended;
   } finally {
     isOver = true;
     signal.removeEventListener("abort", end);
-    socket.close();
+    lobby?.end(hasBegun);
     await mutex.waitForUnlock();
   }
 }
@@ -166,6 +167,8 @@ class Seat {
    * several seats at a table.
    */
   private isTaken = false;
+  /** The table, once the sequencer has reported it as running with this player. */
+  private found: FoundTable | undefined;
 
   constructor(private readonly seeking: Seeking) {}
 
@@ -173,10 +176,12 @@ class Seat {
    * Opens a table for the given invited players, and returns its leaf index. Returns `undefined` if the player already
    * has a table, or if the ticket does not allow those players.
    */
-  async open(guests: readonly string[]): Promise<number | undefined> {
-    const { server, player, ticket, item = NO_ITEM } = this.seeking;
+  async open({ guests, ...offer }: Omit<Offer<"open">, "type">): Promise<number | undefined> {
+    const { player, ticket, item = NO_ITEM } = this.seeking;
     if (this.table !== undefined || !this.areWanted(guests)) return undefined;
-    const [games, startBy] = await Promise.all([player.api.games(), after(server, START_SECONDS)]);
+    const offered = parseGame(offer.game);
+    const [games, now] = await Promise.all([offered ? [offered] : player.api.games(), this.timeOf(offer)]);
+    const startBy = now + BigInt(START_SECONDS);
     const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
     const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
@@ -190,13 +195,16 @@ class Seat {
    * Joins the table at a leaf index if its settings match the matchmaking ticket. Returns the index, or `undefined` if
    * the player did not join.
    */
-  async join(index: number): Promise<number | undefined> {
-    const { server, player, ticket, item, signal, onSeat } = this.seeking;
+  async join({ session: index, ...offer }: Offer<"join">): Promise<number | undefined> {
+    const { player, ticket, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
-    const now = await after(server, 0);
+    const now = await this.timeOf(offer);
+    // The signature covers the table's terms, but not its opener. A wager does not rest on the lobby's word for that.
+    let offered = ticket.stake === "0" ? parseSession(offer.table) : undefined;
     const validUntil = now + BigInt(START_SECONDS);
     for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
-      const found = await player.api.session(index);
+      const found = offered?.index === index ? offered : await player.api.session(index);
+      offered = undefined;
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
       if (!waitsOn(found, ticket, now)) return undefined;
       this.table = found;
@@ -223,13 +231,20 @@ class Seat {
    * `undefined`.
    * @throws `NOBODY_SAT` if the table did not start and the ticket has a wager, because that wager has been at risk.
    */
-  async resolve(): Promise<SessionId | undefined> {
-    const [{ player, ticket }, { table }] = [this.seeking, this];
-    if (table === undefined) return undefined;
+  async resolve(): Promise<FoundTable | undefined> {
+    const { server, player, ticket } = this.seeking;
+    const { table } = this;
+    if (table === undefined || this.found !== undefined) return this.found;
     for (const isLast of [false, true]) {
-      const found = await this.read(table);
+      // The response with the seat token also shows whether the game has started.
+      const response = await requestSeat(server.origin, fetcherOf(server), player, table).catch(() => undefined);
+      const seat = response?.seat;
+      const found = seat?.session ?? (await this.read(table));
       if (!found?.players.some(({ account }) => account === player.account.index)) break;
-      if (found.phase === "running") return { index: found.index, opening: found.opening };
+      if (found.phase === "running") {
+        this.found = { index: found.index, opening: found.opening, ...(seat && { seat }) };
+        return this.found;
+      }
       // The sequencer rejects this if the last player has just joined.
       if (!isLast) await player.account.leaveSession(table, player.balance).catch(ignoreRejection);
     }
@@ -237,6 +252,11 @@ class Seat {
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
     return (this.table = undefined);
+  }
+
+  /** Returns layer 1's time. The lobby's is as trustworthy as that of the `/rpc` route, which the same server serves. */
+  private async timeOf({ time }: { readonly time?: number }): Promise<bigint> {
+    return Number.isSafeInteger(time) ? BigInt(time as number) : after(this.seeking.server, 0);
   }
 
   /**

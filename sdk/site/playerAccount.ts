@@ -211,7 +211,7 @@ export async function returning(
   if (key === undefined || balance === undefined) return undefined;
   const budget = key.expiry < chainSeconds(network) + DAY_SECONDS ? -1n : key.budget;
   const [known, name] = [clients.get(keys) ?? new Map<string, L2Account>(), `${chosen.index} ${key.address}`];
-  const client = known.get(name) ?? new L2Account(api, chosen.index, signer);
+  const client = known.get(name) ?? new L2Account(api, chosen.index, signer, chosen);
   clients.set(keys, known.set(name, client));
   const [{ signText }, venue] = [signer, venueOf(network)];
   return { address: owner, api, account: client, balance: balance.index, key: key.address, budget, venue, signText };

@@ -1,20 +1,20 @@
-import { SEATS_PATH, SEAT_REQUEST_SECONDS, SEAT_TOKEN_SECONDS, seatRequestText } from "../../protocol/api/seats";
+import { SEAT_TOKEN_SECONDS } from "../../protocol/api/seats";
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
-import { SequencerApi } from "../layer2/sequencerApi";
+import { SequencerApi, type Submitted } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
-import { request, type Fetch } from "../transport/fetch";
+import type { Fetch } from "../transport/fetch";
 import { fetcherOf } from "./clientToken";
 import type { KeyStore, PlayerAccount } from "./playerAccount";
-import { SeatSocket } from "./seatSocket";
+import { SeatSocket, type SeatListener } from "./seatSocket";
+import { requestSeat } from "./seatToken";
 import type { Server } from "./server";
+import { fetchReport, type TableReport } from "./tableReport";
 
 const RETRY_MS = 1_000;
 /** The age at which a token is renewed, and the time after which a site without a seat lane is asked again. */
 const RENEW_MS = 600_000;
-/** How long a request waits for a response over the WebSocket before it is also sent over HTTP. */
-const SOCKET_WAIT_MS = 1_000;
 
-export interface SeatLaneOptions {
+export interface SeatLaneOptions extends SeatListener {
   readonly server: Server;
   readonly player: Pick<PlayerAccount, "key" | "venue" | "signText">;
   readonly session: SessionId;
@@ -22,11 +22,9 @@ export interface SeatLaneOptions {
   readonly store: KeyStore;
   /** Returns true while the player's key is known to play a seat at the table. */
   readonly isSeated: () => boolean;
-  /** Called with the session's JSON when the sequencer pushes it, and without it if a change may have been missed. */
-  readonly onChange: (pushed?: unknown) => void;
+  /** Returns true if the turn is about to end, so that a request cannot wait until the socket counts as silent. */
+  readonly isUrgent: () => boolean;
 }
-
-type Reply = Awaited<ReturnType<Fetch>>;
 
 interface Issued {
   readonly token: string;
@@ -34,20 +32,15 @@ interface Issued {
   readonly at: number;
 }
 
-const reply = (status: number, json: unknown): Reply => ({
-  ok: status === 200,
-  status,
-  text: async () => JSON.stringify(json),
-});
-
 /**
  * A seated player's own path to the sequencer. It obtains and renews the seat token, keeps a WebSocket open, and sends
  * the table's requests over that socket, or else over HTTP.
  */
 export class SeatLane {
-  private readonly client: SequencerApi;
+  private readonly api: SequencerApi;
   private issued: Issued | undefined;
   private socket: SeatSocket | undefined;
+  private sockets = 0;
   private timer: ReturnType<typeof setInterval> | undefined;
   /** The times before which no token is requested and no socket is opened, in Unix milliseconds. */
   private askAt = 0;
@@ -56,15 +49,12 @@ export class SeatLane {
   private skew = 0;
 
   constructor(private readonly options: SeatLaneOptions) {
-    this.client = new SequencerApi(options.server.origin, (url, init) => this.send(url, init));
+    this.api = new SequencerApi(options.server.origin, (url, init) => this.overHttp(url, init));
   }
 
-  /**
-   * A client for the requests that a seat token allows: reading the table, and submitting a move or the settlement.
-   * It is `undefined` while there is neither a token nor a working socket.
-   */
-  get api(): SequencerApi | undefined {
-    return this.isLive || this.query() !== undefined ? this.client : undefined;
+  /** True while there is a token or a working socket. Otherwise, `read` and `submit` must not be used. */
+  get isUsable(): boolean {
+    return this.isLive || this.query() !== undefined;
   }
 
   /** True while the sequencer pushes the table's changes. */
@@ -72,11 +62,21 @@ export class SeatLane {
     return this.socket?.isLive === true;
   }
 
-  /** Loads the stored token, and maintains the token and the socket until `stop` is called. */
-  async start(): Promise<void> {
+  /** True while the lane is live, or its first socket is still connecting. The table then needs no other source. */
+  get reportsMoves(): boolean {
+    const { socket } = this;
+    return this.isLive || (this.sockets === 1 && socket !== undefined && !socket.isClosed && !socket.isSilent);
+  }
+
+  /**
+   * Maintains the token and the socket until `stop` is called.
+   * @param token A token that has just been issued. By default, the stored token is loaded.
+   */
+  async start(token?: string): Promise<void> {
     this.timer = setInterval(() => this.maintain(), RETRY_MS);
-    const [token, at] = (await this.options.store.get(this.name).catch(() => undefined))?.split(" ") ?? [];
-    if (token !== undefined) this.use({ token, at: Number(at) });
+    if (token !== undefined) return this.keep(token);
+    const [stored, at] = (await this.options.store.get(this.name).catch(() => undefined))?.split(" ") ?? [];
+    if (stored !== undefined) this.use({ token: stored, at: Number(at) });
     this.maintain();
   }
 
@@ -91,15 +91,25 @@ export class SeatLane {
   /** Requests a token and opens the socket if either is due. It runs every second, and can be called sooner. */
   maintain(): void {
     if (this.timer === undefined) return;
-    const { server, session, isSeated, onChange } = this.options;
+    const { server, session, isSeated } = this.options;
     const now = Date.now();
     if (now >= this.askAt && isSeated()) void this.obtain();
     const query = this.query();
     if (this.socket?.isClosed === false) this.socket.check();
     else if (query !== undefined && now >= this.connectAt) {
       this.connectAt = now + RETRY_MS / 2;
-      this.socket = SeatSocket.open(server, query, session.index, onChange);
+      this.sockets += 1;
+      this.socket = SeatSocket.open(server, query, session, this.options);
     }
+  }
+
+  read(): Promise<TableReport> {
+    return this.send(this.socket?.read(), () => fetchReport(this.api, this.options.session));
+  }
+
+  /** Submits the player's move, or the table's settlement. */
+  submit(signed: Uint8Array): Promise<Submitted | undefined> {
+    return this.send(this.socket?.submit(signed), async () => (await this.api.submit([signed]))[0]);
   }
 
   private get name(): string {
@@ -107,7 +117,14 @@ export class SeatLane {
   }
 
   private use(issued: Issued): void {
-    [this.issued, this.askAt] = [issued, issued.at + RENEW_MS];
+    this.issued = issued;
+    this.askAt = issued.at + RENEW_MS;
+  }
+
+  private keep(token: string): void {
+    this.use({ token, at: Date.now() });
+    this.options.store.put(this.name, `${token} ${Date.now()}`).catch(() => undefined);
+    this.maintain();
   }
 
   private query(): string | undefined {
@@ -118,55 +135,39 @@ export class SeatLane {
 
   /** Requests a token. The request is always signed, in case the sequencer no longer accepts the current token. */
   private async obtain(): Promise<void> {
-    const { server, player, session, store } = this.options;
+    const { server, player, session } = this.options;
     this.askAt = Infinity;
-    let waitMs = RETRY_MS / 2;
-    try {
-      const until = Math.floor(Date.now() / 1_000 + this.skew + SEAT_REQUEST_SECONDS / 2);
-      const asked = { index: session.index, opening: session.opening, until };
-      const signature = await player.signText(seatRequestText(player.venue, asked));
-      const body = JSON.stringify({ ...asked, opening: `${asked.opening}`, signature });
-      const fetcher: Fetch = (url, init) => this.overHttp(url, init);
-      const { status, text } = await request(fetcher, server.origin + SEATS_PATH, "POST", body);
-      if (status === 404) waitMs = RENEW_MS;
-      const { token, now } = JSON.parse(text) as { readonly token?: unknown; readonly now?: unknown };
-      if (typeof now === "number") this.skew = now - Date.now() / 1_000;
-      if (typeof token === "string" && this.timer !== undefined) {
-        this.use({ token, at: Date.now() });
-        store.put(this.name, `${token} ${Date.now()}`).catch(() => undefined);
-        return this.maintain();
-      }
-    } catch {
-      // The table keeps working without a new token, and the request is repeated.
-    }
-    this.askAt = Date.now() + waitMs;
+    // After a failure, the table keeps working without a new token, and the request is repeated.
+    const response = await requestSeat(server.origin, this.overHttp, player, session, this.skew).catch(() => undefined);
+    if (response?.now !== undefined) this.skew = response.now - Date.now() / 1_000;
+    if (response?.seat !== undefined && this.timer !== undefined) return this.keep(response.seat.token);
+    this.askAt = Date.now() + (response?.status === 404 ? RENEW_MS : RETRY_MS / 2);
   }
 
-  /** Sends a request over the socket if it can carry it, and over HTTP unless the socket responds promptly. */
-  private async send(url: string, init: Parameters<Fetch>[1]): Promise<Reply> {
-    const answer = this.overSocket(url, init.body);
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const slow = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), SOCKET_WAIT_MS)));
-    const prompt = await Promise.race([answer, slow]).finally(() => clearTimeout(timer));
-    if (prompt !== undefined) return prompt;
-    const overHttp = this.overHttp(url, init);
-    return Promise.race([overHttp, answer.then((late) => late ?? overHttp)]);
+  /**
+   * Waits for the response to a request on the socket. The request is repeated over HTTP only if the socket cannot
+   * carry it or is silent, and not if the sequencer is merely slow.
+   */
+  private async send<Value>(overSocket: Promise<Value | undefined> | undefined, overHttp: () => Promise<Value>) {
+    const { socket } = this;
+    if (socket === undefined || overSocket === undefined) return overHttp();
+    let timer: ReturnType<typeof setInterval> | undefined;
+    const silence = new Promise<undefined>((resolve) => {
+      if (socket.isSilent) resolve(undefined);
+      timer = setInterval(() => {
+        if (socket.isSilent || this.options.isUrgent()) resolve(undefined);
+      }, RETRY_MS);
+    });
+    const response = await Promise.race([overSocket, silence]).finally(() => clearInterval(timer));
+    if (response !== undefined) return response;
+    const repeated = overHttp();
+    return Promise.race([repeated, overSocket.then((late) => late ?? repeated)]);
   }
 
-  private async overSocket(url: string, body: string | undefined): Promise<Reply | undefined> {
-    if (body !== undefined) {
-      const { transactions } = JSON.parse(body) as { readonly transactions: unknown };
-      const response = await this.socket?.ask({ submit: transactions });
-      return response?.results === undefined ? undefined : reply(200, response);
-    }
-    const response = await this.socket?.subscribe();
-    const found = url.includes("/rollup/sessions/") ? response?.session : response?.finished;
-    return found === undefined ? undefined : reply(found === null ? 404 : 200, found);
-  }
-
-  private async overHttp(url: string, init: Parameters<Fetch>[1]): Promise<Reply> {
-    const [{ server }, query] = [this.options, this.query()];
+  private readonly overHttp: Fetch = async (url, init) => {
+    const { server } = this.options;
     const { fetcher } = server;
+    const query = this.query();
     if (query === undefined) return fetcherOf(server)(url, init);
     // With the token in the URL and a plain-text body, a page on another origin needs no preflight request.
     const response = await fetcher(url + query, { ...init, headers: {} });
@@ -179,5 +180,5 @@ export class SeatLane {
     }
     await response.text();
     return fetcherOf(server)(url, init);
-  }
+  };
 }

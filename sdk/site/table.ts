@@ -7,19 +7,20 @@ import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
 import { SdkError } from "../errors";
 import { TEMPORARY_REJECTIONS } from "../layer2/l2Sender";
-import { parseSession, type L2Session, type SequencerApi } from "../layer2/sequencerApi";
-import type { SessionId } from "../layer2/terms";
+import { parseSession, type L2Session, type SequencerApi, type Submitted } from "../layer2/sequencerApi";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
 import { impatient, type Impatient } from "./impatient";
 import { playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
 import { SeatLane } from "./seatLane";
+import type { FoundTable } from "./seatToken";
 import type { Server } from "./server";
+import { fetchReport, type TableReport } from "./tableReport";
 import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf, type PostedTable } from "./postedApi";
-import { PostedResult, type ResultSource } from "./postedResult";
+import { PostedResult, RESULT_MS, type ResultSource } from "./postedResult";
 
 const POLL_MS = 500;
 /**
@@ -28,6 +29,10 @@ const POLL_MS = 500;
  */
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
+/** How long the others leave the settlement to the player who moved last, while changes are pushed. */
+const SETTLE_MS = 5_000;
+/** In this many last seconds of a turn, a request that gets no prompt response is repeated over HTTP. */
+const URGENT_SECONDS = 15;
 /** The longest pause after a failure for a seated player, and for a spectator, in milliseconds. */
 const [RETRY_MS, MAX_PAUSE_MS] = [1_000, 8_000];
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
@@ -108,8 +113,8 @@ export interface TableOptions {
   readonly player?:
     | (Pick<PlayerAccount, "account" | "key"> & Partial<Pick<PlayerAccount, "venue" | "signText">>)
     | undefined;
-  /** The session to follow. */
-  readonly session: SessionId;
+  /** The session to follow, such as the result of `findTable`. */
+  readonly session: FoundTable;
   /**
    * The wager and the time per move that the player agreed to. If omitted, the values reported by the sequencer are
    * trusted until a posted batch contains the table.
@@ -147,17 +152,21 @@ export class Table {
     ...{ differs: false, awaitsCertificate: false, isProvisional: false },
   };
   /**
-   * Set this to true while a push connection calls `poll` and `compare` for every change. The table then polls much
-   * less often. `watch` sets it for you.
+   * Set this to true while a push connection calls `poll` and `compare` for every change that the table `needs`. The
+   * table then polls much less often. `watch` sets it for you.
    */
   isTold = false;
+  /** Called when `needs` may have changed. */
+  onNeeds: () => void = () => undefined;
   private readonly posted: PostedWatch;
   private readonly result: PostedResult;
   /** Serializes the updates to `saved` and to the view. */
   private readonly mutex = new Mutex();
   private saved: readonly SavedMove[] = [];
   private pending: SavedMove | undefined;
-  private pushed: L2Session | undefined;
+  /** The report that the last step went by, and a newer one that the next step will take. */
+  private reported: TableReport | undefined;
+  private pushed: TableReport | undefined;
   private signed: { readonly for: SavedMove; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
   private heldSince: number | undefined;
   private isForceWanted = false;
@@ -202,15 +211,44 @@ export class Table {
     await this.run(signal).finally(() => this.lane?.stop(!signal.aborted));
   }
 
+  /**
+   * The notifications that the table needs from the site's web server. The seat lane reports moves itself, and only the
+   * players of a protected table compare it with the posted batches.
+   */
+  get needs(): readonly ("moves" | "batches" | "result")[] {
+    const isNeeded = {
+      moves: this.lane?.reportsMoves !== true,
+      batches: this.options.player !== undefined && !this.posted.isFast,
+      result: this.result.isAwaited,
+    };
+    return (["moves", "batches", "result"] as const).filter((need) => isNeeded[need]);
+  }
+
   private async openLane(server: Server | undefined): Promise<void> {
     const { key, venue, signText } = this.options.player ?? {};
     if (!server || !key || !venue || !signText) return;
-    this.lane = new SeatLane({
-      ...{ ...this.options, server, player: { key, venue, signText } },
+    const { session, store } = this.options;
+    const lane = new SeatLane({
+      server,
+      player: { key, venue, signText },
+      session,
+      store,
       isSeated: () => this.view.seat !== undefined && !this.view.isElsewhere && !this.view.isPaid,
-      onChange: (pushed) => this.receive(pushed, true),
+      isUrgent: () => this.view.isSending && this.now() > Number(this.view.session?.deadline) - URGENT_SECONDS,
+      onReport: (report) => this.receiveReport(report),
+      onStatus: () => {
+        this.onNeeds();
+        // A change may have been missed.
+        if (!lane.isLive) this.poll();
+      },
     });
-    await this.lane.start();
+    this.lane = lane;
+    const seat = session.seat?.key === key ? session.seat : undefined;
+    if (seat !== undefined) {
+      this.reported = { session: seat.session };
+      this.isOld = false;
+    }
+    await lane.start(seat?.token);
   }
 
   private async run(signal: AbortSignal): Promise<void> {
@@ -235,6 +273,7 @@ export class Table {
         }
       }
       if (await this.hasEnded()) return;
+      this.onNeeds();
       if (!again) await this.pause(this.pauseMs(failures));
     }
   }
@@ -267,26 +306,53 @@ export class Table {
    *   newer than the known state.
    */
   poll(pushed?: unknown): void {
+    const session = parseSession(pushed);
+    // Accept a pushed session only if it is newer. A timeout does not count as a move, so it causes a fetch instead.
+    if (session !== undefined && this.movesAhead(session) > 0n) this.push({ session });
     // The seat lane reports every change first, so a second report of it is no reason to fetch the session.
-    this.receive(pushed, pushed === undefined || this.lane?.isLive !== true);
+    else if (pushed === undefined || this.lane?.isLive !== true) this.refresh();
   }
 
-  private receive(pushed: unknown, mayFetch: boolean): void {
-    const session = parseSession(pushed);
-    const last = this.pushed ?? this.view.session;
-    // Accept a pushed session only if it is newer. A timeout does not count as a move, so it causes a fetch instead.
-    if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
-      this.pushed = session;
-    else if (mayFetch) this.isOld = true;
-    // A repeated report needs no step, which would run the rules again.
-    else return;
+  /** Takes a report from the seat lane. Those arrive in order, so one without a new move is newer too. */
+  private receiveReport(report: TableReport): void {
+    const { session, finalState } = report;
+    if (session === undefined ? finalState !== undefined : this.movesAhead(session) >= 0n) this.push(report);
+    else this.refresh();
+  }
+
+  /** Returns how many moves a session is ahead of the last report. It is negative if they cannot be compared. */
+  private movesAhead({ opening, players }: L2Session): bigint {
+    const last = (this.pushed ?? this.reported)?.session;
+    return last?.opening === opening ? progressOf(players) - progressOf(last.players) : -1n;
+  }
+
+  /** Discards a session that was pushed during a read, if the response to that read is ahead of it. */
+  private dropOlderPush(): void {
+    const pushed = this.pushed?.session;
+    const read = this.reported?.session;
+    if (pushed && read && progressOf(pushed.players) < progressOf(read.players)) this.pushed = undefined;
+  }
+
+  private push(report: TableReport): void {
+    this.pushed = report;
+    this.indexer?.interrupt();
+    this.wake();
+  }
+
+  private refresh(): void {
+    this.isOld = true;
     if (this.pushed) this.indexer?.interrupt();
     this.wake();
   }
 
-  /** Compares the table with the posted batches again. Call it when a new batch has changed the table. */
-  compare(): void {
+  /**
+   * Compares the table with the posted batches again. Call it when a new batch has changed the table.
+   *
+   * @param result The final game state in hex, if a WebSocket delivered it from the indexer. It saves a request.
+   */
+  compare(result?: unknown): void {
     this.posted.isOld = true;
+    this.result.receive(result);
     this.wake();
   }
 
@@ -299,12 +365,16 @@ export class Table {
   /** Returns true if there is nothing left to follow. A posted result replaces the one that the sequencer reported. */
   private async hasEnded(): Promise<boolean> {
     if (this.posted.table !== undefined) return false;
-    if (this.view.isPaid && (await this.result.read())) await this.end(this.result.state);
+    if (this.view.isPaid && (await this.result.read(this.isTold))) await this.end(this.result.state);
     return this.view.phase === "gone" || (this.view.isPaid && !this.result.isAwaited);
   }
 
-  private get api(): SequencerApi {
-    return this.lane?.api ?? this.options.api;
+  private read(): Promise<TableReport> {
+    return this.lane?.isUsable ? this.lane.read() : fetchReport(this.options.api, this.options.session);
+  }
+
+  private async submit(signed: Uint8Array): Promise<Submitted | undefined> {
+    return this.lane?.isUsable ? this.lane.submit(signed) : (await this.options.api.submit([signed]))[0];
   }
 
   private get name(): string {
@@ -323,10 +393,11 @@ export class Table {
   private pauseMs(failures: number): number {
     const { differs, awaitsCertificate, phase, isPaid, seat } = this.view;
     if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), seat === undefined ? MAX_PAUSE_MS : RETRY_MS);
-    const isTold = this.isTold || this.lane?.isLive === true;
+    const isTold = this.isTold || this.lane?.reportsMoves === true;
     if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return isTold ? CERTIFICATE_MS : POLL_MS;
-    if (isPaid && this.result.isAwaited) return CERTIFICATE_MS;
-    return isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
+    if (isPaid && this.result.isAwaited) return this.isTold ? RESULT_MS : CERTIFICATE_MS;
+    if (!isTold) return POLL_MS;
+    return phase === "over" && !isPaid ? SETTLE_MS : CALM_MS;
   }
 
   /**
@@ -335,7 +406,8 @@ export class Table {
    */
   private async step(): Promise<boolean> {
     // A move that is ready is sent first. A failure is reported after the reads, which may explain it.
-    const [{ session, player }, { api, pending }] = [this.options, this];
+    const { player } = this.options;
+    const { pending } = this;
     const isReady = pending !== undefined && (pending.reveals !== true || this.posted.isFast) && !this.view.differs;
     const sent = isReady ? this.send() : undefined;
     await sent?.catch(() => (this.isOld = true));
@@ -343,13 +415,14 @@ export class Table {
     // Read the posted state first, because an honest sequencer is never behind a batch posted before it was queried.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
     const isPostedNew = player !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
-    const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.view.session);
+    const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.reported);
     [this.pushed, this.isOld] = [undefined, false];
-    const found = known ?? (await api.session(session));
-    const finished = found === undefined ? await api.finished(session) : undefined;
+    this.reported = known ?? (await this.read());
+    const { session: found, finalState } = this.reported;
+    this.dropOlderPush();
     if (found === undefined && this.view.session === undefined) await this.goByPosted();
     const isOther =
-      (await this.posted.contradicts(found, finished !== undefined || phase === "over", this.view.seat)) ||
+      (await this.posted.contradicts(found, finalState !== undefined || phase === "over", this.view.seat)) ||
       (await this.posted.shutsOut(found, (each) => this.playsIn(each)));
     if (isOther && (await this.posted.callWitness())) {
       this.isOld = true;
@@ -359,7 +432,7 @@ export class Table {
     if (isOther) {
       await this.goByPosted();
       await this.force();
-    } else if (found === undefined) await this.end(finished?.state);
+    } else if (found === undefined) await this.end(finalState);
     else {
       const wasMover = this.pending !== undefined;
       await this.take(found);
@@ -503,7 +576,7 @@ export class Table {
       if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
       throw new SdkError("L2_REJECTED", { context: { error: "BUSY" } });
     }
-    const [result] = await this.api.submit([signed.bytes]);
+    const result = await this.submit(signed.bytes);
     if (result === undefined || !("status" in result)) throw new SdkError("L2_REJECTED", { context: { ...result } });
     signed.acknowledgedAt = performance.now();
   }
@@ -524,10 +597,11 @@ export class Table {
   /** Settles the session, which pays out the pot. One player's call pays all players. */
   private async settle(): Promise<boolean> {
     if (this.view.seat === undefined) return false;
-    this.isOld = true;
     // The sequencer rejects this if another player settled first, or while moves are halted.
     const transaction = { kind: "SessionSettle", session: this.options.session.index } as const;
-    const [result] = await this.api.submit([encodeSigned({ transaction, signature: undefined })]);
+    const result = await this.submit(encodeSigned({ transaction, signature: undefined }));
+    // The seat lane reports the payout together with the receipt.
+    if (this.pushed === undefined) this.isOld = true;
     return result !== undefined && "status" in result;
   }
 
@@ -541,7 +615,6 @@ export class Table {
     // A provisional result that the sequencer no longer reports may have been lost together with its table.
     const isOver = this.view.phase === "over" && (state !== undefined || !this.result.isAwaited);
     this.show({ isPaid: isOver, isSending: false, ...(!isOver && { phase: "gone" }) });
-    this.isOld = true;
   }
 
   private explain(error: unknown): void {
@@ -557,6 +630,7 @@ export class Table {
 
   private show(change: Partial<TableView>): void {
     const isProvisional = (change.phase ?? this.view.phase) === "over" && this.result.state === undefined;
+    if (this.view.phase === "playing" && change.phase === "over") this.result.postpone();
     this.view = { ...this.view, ...change, isProvisional };
     this.options.onView(this.view);
   }

@@ -1,20 +1,17 @@
 import type { GameResult } from "../../protocol/api/indexerApi";
-import { CHANGES_PATH, type Change, type ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { RESULT_TOPIC, type ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { wordToHex } from "../../protocol/hex";
 import { tableName } from "../../protocol/layer2/tableName";
 import { pause } from "../chain/pause";
 import type { SessionId } from "../layer2/terms";
 import { PostedApi } from "./postedApi";
-import { ask, chainSeconds, socketAt, type Server } from "./server";
+import { ask, chainSeconds, type Server } from "./server";
+import { subscribe } from "./siteSocket";
 import { askToForce } from "./sponsor";
 import type { Forcing, Table } from "./table";
 
 const RETRY_MS = 1_000;
-/**
- * The time without any message after which the WebSocket is considered dead. The server sends a message at least every
- * 25 seconds.
- */
-const IDLE_TIMEOUT_MS = 60_000;
+const MAX_PAUSE_MS = 8_000;
 
 /**
  * Returns the `forcing` option for a `Table` that is played through a site.
@@ -34,62 +31,53 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });
 
-type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold">;
+type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold" | "needs" | "onNeeds">;
 
 /**
- * Runs `table.follow` with the site's seat lane, and feeds it the changes that the site pushes over a WebSocket. While
- * no socket is up, the table polls and the sockets are reconnected. Resolves when `follow` does.
+ * Runs `table.follow` with the site's seat lane, and feeds it the changes that the site pushes over a WebSocket. All
+ * tables and `findTable` calls with the same `server` object share that socket. While no socket is up, the table polls
+ * and the sockets are reconnected. Resolves when `follow` does.
  *
  * @param session The session that `table` follows.
  */
 export async function watch(server: Server, table: Watched, session: SessionId, signal: AbortSignal): Promise<void> {
   const ended = new AbortController();
   const listening = async (): Promise<void> => {
-    while (!ended.signal.aborted) {
-      await listen(server, table, session, ended.signal);
+    let failures = 0;
+    for (let hasMissed = false; ; hasMissed = true) {
+      await listen(server, table, session, hasMissed, ended.signal);
+      failures = table.isTold ? 0 : failures + 1;
       table.isTold = false;
+      if (ended.signal.aborted) return;
       table.poll();
-      await pause(RETRY_MS, ended.signal);
+      await pause(Math.min(RETRY_MS * 2 ** failures, MAX_PAUSE_MS), ended.signal);
+      if (ended.signal.aborted) return;
     }
   };
   await Promise.all([table.follow(signal, server).finally(() => ended.abort()), listening()]);
 }
 
-function listen(server: Server, table: Watched, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {
-  const [socket, posted] = [socketAt(server, CHANGES_PATH), wordToHex(opening)];
-  return new Promise((resolve) => {
-    let idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
-    function end(): void {
-      clearTimeout(idleTimer);
-      signal.removeEventListener("abort", end);
-      socket.close();
-      resolve();
-    }
-    signal.addEventListener("abort", end);
-    for (const type of ["close", "error"] as const) socket.addEventListener(type, end);
-    socket.addEventListener("open", () => {
-      socket.send(JSON.stringify([`table:${index}`, posted]));
+/** Subscribes to the topics that the table needs, until the connection ends. */
+async function listen(server: Server, table: Watched, session: SessionId, hasMissed: boolean, signal: AbortSignal) {
+  const topics = {
+    moves: `table:${session.index}`,
+    batches: wordToHex(session.opening),
+    result: RESULT_TOPIC + tableName(session),
+  };
+  const subscription = subscribe(server, {
+    maxTopics: Object.keys(topics).length,
+    topics: () => table.needs.map((need) => topics[need]),
+    onOpen() {
       table.isTold = true;
-    });
-    socket.addEventListener("message", ({ data }) => {
-      clearTimeout(idleTimer);
-      idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
-      for (const change of changesIn(String(data))) {
-        if (change === posted) table.compare();
-        else table.poll(typeof change === "string" ? undefined : change[1]);
-      }
-    });
+      if (hasMissed) table.compare();
+    },
+    onChange(topic, pushed) {
+      if (topic === topics.moves) table.poll(pushed);
+      else if (topic === topics.batches || topic === topics.result) table.compare(pushed);
+    },
   });
-}
-
-/**
- * Parses the changes in a WebSocket message, and ignores malformed input. An exception in the socket's listener would
- * terminate a Node.js program in the middle of a game.
- */
-function changesIn(text: string): readonly Change[] {
-  try {
-    return (JSON.parse(text) as Change[]).filter(Boolean);
-  } catch {
-    return [];
-  }
+  table.onNeeds = subscription.update;
+  signal.addEventListener("abort", subscription.end);
+  await subscription.ended;
+  signal.removeEventListener("abort", subscription.end);
 }

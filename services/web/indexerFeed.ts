@@ -1,18 +1,16 @@
+import { RESULT_TOPIC } from "../../protocol/api/siteNetwork";
 import { httpRequest } from "../../runtime/http/httpRequest";
 
 /** Matches an address or a hash that is a complete JSON string value in an event. */
 const NAMES = /"(0x[0-9a-f]{40}(?:[0-9a-f]{24})?)"/g;
-/**
- * Number of characters at the end of a chunk that are scanned again with the next one, because an address or a hash may
- * span both.
- */
-const OVERLAP = 67;
+/** Matches the event that has paid out a table, with the table's name and final state. */
+const FINISHED = /"finished":\{"table":"([0-9a-z-]+)","state":"(0x[0-9a-f]*)"\}/g;
 /** Time without data after which the stream is considered dead. The indexer writes at least every five seconds. */
 const IDLE_TIMEOUT_MS = 30_000;
 
 /**
- * Follows the indexer's event stream, and reports the subscribed topics (addresses and hashes) that appear in its
- * events.
+ * Follows the indexer's event stream, and reports the subscribed topics that appear in its events: addresses, hashes and
+ * the results of tables.
  */
 export class IndexerFeed {
   private connection: AbortController | undefined;
@@ -21,7 +19,8 @@ export class IndexerFeed {
   constructor(
     private readonly indexer: string,
     private readonly wanted: ReadonlyMap<string, unknown>,
-    private readonly tell: (topic: string) => void,
+    /** `state` is the final game state, if the topic is a result. */
+    private readonly tell: (topic: string, state?: string) => void,
   ) {}
 
   /** Connects to the indexer's event stream, unless it is already connected. */
@@ -46,13 +45,17 @@ export class IndexerFeed {
     if (status !== 200) return void body.destroy();
     // Events may have been missed while disconnected, so mark all topics as changed.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.tell(topic);
-    let text = "";
+    let unfinished = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {
       idleTimer.refresh();
       // The indexer caches its overviews for a second, so a second report makes clients fetch them again after that.
       if (chunk.includes("data:")) for (let report = 0; report < 2; report++) this.tell("indexer");
-      text = text.slice(-OVERLAP) + chunk.toString("latin1");
-      for (const [, name = ""] of text.matchAll(NAMES)) if (this.wanted.has(name)) this.tell(name);
+      const text = unfinished + chunk.toString("latin1");
+      const lines = text.slice(0, text.lastIndexOf("\n") + 1);
+      unfinished = text.slice(lines.length);
+      for (const [, name = ""] of lines.matchAll(NAMES)) if (this.wanted.has(name)) this.tell(name);
+      for (const [, table, state] of lines.matchAll(FINISHED))
+        if (this.wanted.has(RESULT_TOPIC + table)) this.tell(RESULT_TOPIC + table, state);
     }
   }
 }

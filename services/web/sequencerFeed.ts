@@ -85,6 +85,11 @@ export class SequencerFeed {
     return [...this.wanted.keys()].filter((topic) => isTable(topic) && !this.followed.has(topic));
   }
 
+  /** Returns true if a topic is a table to which the sequencer has confirmed a subscription. */
+  followsTable(topic: string): boolean {
+    return isTable(topic) && this.followed.has(topic);
+  }
+
   close(): void {
     this.socket?.terminate();
   }

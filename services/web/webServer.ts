@@ -144,9 +144,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
   if (config.tokenSecretFile !== undefined)
     addTokenRoutes(app, new TokenIssuer(loadTokenSecret(config.tokenSecretFile), config, clock));
-  const notify = addChangeStream(app, config);
-  addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify }), clock);
-  addLobby(app, config, clock);
+  const changes = addChangeStream(app, config);
+  addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify: changes.notify }), clock);
+  addLobby(app, config, clock, changes);
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };

@@ -19,7 +19,7 @@ const WRONG_SEAT_COST = 2 * SEAT_BURST;
 const [MAX_SEAT_SOCKETS, SOCKETS_PER_SEAT] = [4_000, 4];
 /** The unsent bytes that one seat's WebSocket may hold, which is enough for many copies of a table. */
 const MAX_SEAT_BUFFERED = 32_768;
-/** A client repeats its subscription every five seconds, or every minute in a browser tab that is hidden. */
+/** A client pings after five idle seconds, or after a minute in a browser tab that is hidden. */
 const MAX_SEAT_IDLE_MS = 120_000;
 
 const SEAT_RATE_LIMITED: ForwardedResponse = {

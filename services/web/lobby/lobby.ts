@@ -8,6 +8,7 @@ import {
   type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
 import type { Client } from "../../../runtime/http/client";
+import { toJson } from "../../../runtime/json";
 import type { Clock } from "../../../runtime/ports";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
@@ -30,6 +31,8 @@ export interface QueuedPlayer {
   /** The client whose limits the lobby's requests for this player count against. */
   readonly source: Client;
   readonly rating: number;
+  /** The leaf of the ticket's game, in the sequencer's JSON format, if it is known. */
+  readonly game?: unknown;
 }
 
 interface LobbyPorts {
@@ -121,7 +124,8 @@ export class Lobby {
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
     if (!times.every((time) => waitsOn(session, entry.ticket, time)) || !this.matches.has(match)) return;
     [match.session, match.until] = [{ index, opening: session.opening }, this.ports.clock.monotonic() + SIT_MS];
-    for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index });
+    const table = toJson(session);
+    for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index, table });
   }
 
   /** Matches compatible players, and ends the matches that have timed out. */
@@ -170,7 +174,7 @@ export class Lobby {
       const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: now + SIT_MS };
       for (const entry of all) entry.match = match;
       this.matches.add(match);
-      this.ports.send(opener.client, { type: "open", guests: guests.map(({ owner }) => owner) });
+      this.ports.send(opener.client, { type: "open", guests: guests.map(({ owner }) => owner), game: opener.game });
     }
   }
 

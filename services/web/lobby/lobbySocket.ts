@@ -11,21 +11,25 @@ import { anonymousClient, headersFor, type Client } from "../../../runtime/http/
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
 import { fetchFor } from "../../../runtime/http/fetchFor";
 import { parseRequest } from "../../../runtime/http/httpError";
-import { SocketServer } from "../../../runtime/http/socketServer";
+import { MAX_CONNECTIONS, SocketServer } from "../../../runtime/http/socketServer";
+import { toJson } from "../../../runtime/json";
 import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
+import { MAX_TOPICS_BYTES, type ChangeStream } from "../changeStream";
 import type { WebConfig } from "../webConfig";
 import { Lobby, type QueuedPlayer } from "./lobby";
+import { Occupancy } from "./occupancy";
+import { SharedRead } from "./sharedRead";
 
 const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
-/** Time for which a socket may stay connected without a matchmaking ticket. */
-const IDLE_MS = 15_000;
-const MAX_BYTES = 2_048;
+const MAX_BYTES = Math.max(2_048, MAX_TOPICS_BYTES);
+/** The intervals at which the lobby reads layer 1's time and the list of games, while there are tickets. */
+const READ_MS = { time: 1_000, games: 5_000 } as const;
 /** Rate limit on messages. Finding a table takes three. */
 const RATE = { perSecond: 5, burst: 150, clientsPerAddress: 6 } as const;
 /**
@@ -58,82 +62,141 @@ const message = z.discriminatedUnion("type", [
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
 type Upstreams = Pick<WebConfig, "sequencer" | "ownsSequencer" | "indexer">;
+type SignedTicket = Extract<ToLobby, { type: "ticket" }>;
 type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /**
  * Serves the matchmaking lobby at `LOBBY_PATH`, as a WebSocket for players and a GET route that lists who is waiting.
+ * The WebSocket also serves subscriptions to `changes`, so that a player needs only one connection.
  */
 export function addLobby(
   app: FastifyInstance,
   config: Upstreams & Pick<WebConfig, "proxies" | "sockets"> & Partial<Pick<WebConfig, "network">>,
   clock: Pick<Clock, "monotonic" | "now">,
+  changes?: Pick<ChangeStream, "subscriptions">,
 ): void {
-  const [challenges, rate] = [new Map<number, string | undefined>(), new ClientRateLimit(RATE, clock)];
-  const send = (client: number, response: FromLobby): void => sockets.send([client], JSON.stringify(response));
+  const challenges = new Map<number, string>();
+  const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
+  const rate = new ClientRateLimit(RATE, clock);
+  const reads = new LobbyReads(app, config, clock);
+  const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
+  const send = (client: number, response: FromLobby): void => {
+    if (response.type === "begun") occupancy.begun(client);
+    const time = response.type === "open" || response.type === "join" ? reads.estimatedTime() : undefined;
+    sockets.send([client], JSON.stringify({ ...response, time }));
+  };
   const session = (index: number, source: Client) => sequencerFor(config, source).session(index);
-  const chainTime = (source: Client) => readChainTime(app, source, clock);
+  const chainTime = (source: Client) => reads.chainTime(source);
   const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
-  const received = async (client: number, source: Client, text: string): Promise<void> => {
-    if (!rate.allows(source)) throw new RangeError("too many messages");
-    const given = message.parse(JSON.parse(text));
-    if (given.type === "seated") return lobby.seated(client, given.session);
-    const challenge = challenges.get(client);
-    // Each socket gets one challenge, so it can submit only one ticket.
-    if (given.type === "hello" && !challenges.has(client)) {
-      challenges.set(client, randomUUID());
-      return send(client, { type: "challenge", challenge: challenges.get(client) as string });
-    }
-    if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
-    challenges.set(client, undefined);
+  const submit = async (client: number, source: Client, challenge: string, given: SignedTicket): Promise<void> => {
     if (config.network && !allowsWager(config.network(), given.ticket.stake))
       return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
-    if (typeof queuedPlayer === "string") send(client, { type: "rejected", error: queuedPlayer });
-    else lobby.add(client, queuedPlayer);
+    if (typeof queuedPlayer === "string") return send(client, { type: "rejected", error: queuedPlayer });
+    const [game] = await Promise.all([reads.game(given.ticket.gameId, source), reads.chainTime(source)]);
+    lobby.add(client, { ...queuedPlayer, game });
   };
-  const neededAt = new Map<number, number>();
-  const opened = (client: number): void => void neededAt.set(client, clock.monotonic());
+  const received = async (client: number, source: Client, text: string): Promise<void> => {
+    const json: unknown = JSON.parse(text);
+    if (Array.isArray(json) && subscriptions !== undefined) return subscriptions.received(client, json);
+    if (!rate.allows(source)) throw new RangeError("too many messages");
+    const given = message.parse(json);
+    if (given.type === "seated") return lobby.seated(client, given.session);
+    const challenge = challenges.get(client);
+    // A socket has one ticket at a time, and each ticket has its own challenge.
+    if (given.type === "hello" && challenge === undefined && !lobby.has(client)) {
+      challenges.set(client, randomUUID());
+      occupancy.seeks(client);
+      return send(client, { type: "challenge", challenge: challenges.get(client) as string });
+    }
+    if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
+    challenges.delete(client);
+    await submit(client, source, challenge, given);
+  };
+  const opened = (client: number): void => {
+    occupancy.opened(client);
+    subscriptions?.opened(client);
+  };
   const closed = (client: number): void => {
-    for (const each of [challenges, neededAt]) each.delete(client);
+    challenges.delete(client);
+    occupancy.closed(client);
+    subscriptions?.closed(client);
     lobby.remove(client);
   };
-  const sockets = new SocketServer(
+  const sockets: SocketServer = new SocketServer(
     app.server,
     { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies, maxConnections: config.sockets },
     { opened, received, closed },
   );
   const timer = setInterval(() => {
-    for (const [client, at] of neededAt) {
-      if (lobby.has(client)) opened(client);
-      else if (clock.monotonic() > at + IDLE_MS) sockets.drop(client);
-    }
+    occupancy.dropIdle((client) => lobby.has(client));
     void lobby.step();
   }, STEP_MS).unref();
-  app.get(LOBBY_PATH, async (request, reply) => {
-    const { game, room } = parseRequest(query, request.query);
-    const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));
-    return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MAX_SHOWN));
-  });
+  addWaitingRoute(app, lobby);
   app.addHook("preClose", async () => {
     clearInterval(timer);
     sockets.close();
   });
 }
 
+function addWaitingRoute(app: FastifyInstance, lobby: Lobby): void {
+  app.get(LOBBY_PATH, async (request, reply) => {
+    const { game, room } = parseRequest(query, request.query);
+    const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));
+    return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MAX_SHOWN));
+  });
+}
+
 export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
   new SequencerApi(sequencer, fetchFor(ownsSequencer ? source : anonymousClient(source.ip)));
 
-/**
- * Reads layer 1's time from this site's `/rpc` route, where the players read it too. If the chain does not respond, the
- * server's clock is the best estimate.
- */
-export async function readChainTime(app: FastifyInstance, source: Client, clock: Pick<Clock, "now">): Promise<bigint> {
+/** Reads what every matched player needs, so that the players need not request it themselves. */
+class LobbyReads {
+  private readonly secondsAhead: SharedRead<number>;
+  private readonly games: SharedRead<Awaited<ReturnType<SequencerApi["games"]>>>;
+
+  constructor(
+    app: FastifyInstance,
+    upstreams: Upstreams,
+    private readonly clock: Pick<Clock, "monotonic" | "now">,
+  ) {
+    const readOffset = async (source: Client) => Number(await askChainTime(app, source)) - clock.now() / 1_000;
+    this.secondsAhead = new SharedRead(readOffset, READ_MS.time, clock);
+    this.games = new SharedRead((source) => sequencerFor(upstreams, source).games(), READ_MS.games, clock);
+  }
+
+  /** Returns layer 1's Unix time according to the last read, or undefined if none has succeeded. */
+  estimatedTime(): number | undefined {
+    const { latest } = this.secondsAhead;
+    return latest === undefined ? undefined : Math.floor(this.clock.now() / 1_000 + latest);
+  }
+
+  /** Returns layer 1's Unix time. If the chain has never responded, the server's clock is the best estimate. */
+  async chainTime(source: Client): Promise<bigint> {
+    await this.secondsAhead.get(source);
+    return BigInt(this.estimatedTime() ?? Math.floor(this.clock.now() / 1_000));
+  }
+
+  /** Returns the JSON of a game's listing for BNB, or undefined if it is not known. */
+  async game(id: number, source: Client): Promise<unknown> {
+    const games = await this.games.get(source);
+    return toJson(games?.find(({ gameId, asset }) => gameId === BigInt(id) && asset === 0));
+  }
+}
+
+/** Reads layer 1's time from this site's `/rpc` route, where the players read it too. */
+function askChainTime(app: FastifyInstance, source: Client): Promise<bigint> {
   const fetcher: Fetch = async (url, { body = "" }) => {
     const headers = { "content-type": "application/json", ...headersFor(source) };
     const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: source.ip });
     return new Response(response.body, { status: response.statusCode });
   };
-  return after({ origin: "", fetcher }, 0).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
+  return after({ origin: "", fetcher }, 0);
+}
+
+/** Reads layer 1's time. If the chain does not respond, the server's clock is the best estimate. */
+export function readChainTime(app: FastifyInstance, source: Client, clock: Pick<Clock, "now">): Promise<bigint> {
+  return askChainTime(app, source).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
 }
 
 /**
@@ -144,7 +207,7 @@ export async function check(
   upstreams: Upstreams,
   source: Client,
   challenge: string,
-  { ticket, account, signature }: Extract<ToLobby, { type: "ticket" }>,
+  { ticket, account, signature }: SignedTicket,
   nowSeconds: number,
 ): Promise<QueuedPlayer | MatchmakingError> {
   const signed = { account, signature, gameId: ticket.gameId, digest: hashMessage(ticketMessage(challenge, ticket)) };

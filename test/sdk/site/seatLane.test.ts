@@ -121,6 +121,28 @@ describe("A table in the seat lane", () => {
   );
 
   it(
+    "sends its move over HTTP if the sequencer keeps the socket busy but never responds",
+    withPlayers(async (players) => {
+      const sockets: WebSocket[] = [];
+      players.connect = (url) => {
+        sockets.push(new WebSocket(url));
+        return sockets.at(-1) as SocketLike;
+      };
+      await players.sit();
+      await until("both players are subscribed", () => players.subscribed === 2);
+      const stalled = [...sockets];
+      for (const socket of stalled) socket.send = () => undefined;
+      const noise = setInterval(() => stalled.forEach((socket) => socket.emit("message", Buffer.from("{}"))), 500);
+      try {
+        await players.play(0);
+        await until("the opponent sees the move", () => players.tables[1]!.view.due.includes(1));
+      } finally {
+        clearInterval(noise);
+      }
+    }),
+  );
+
+  it(
     "needs no public request after a reload, no WebSocket class, no correct clock and no preflight",
     withPlayers(async (players) => {
       [players.connect, players.seats.aheadMs] = [noSockets, 3_600_000];

@@ -13,6 +13,8 @@ describe("Watching a table", () => {
     };
     const table = {
       isTold: false,
+      needs: ["moves"] as const,
+      onNeeds: () => undefined,
       compare: () => undefined,
       follow: async (signal: AbortSignal) => void (await once(signal, "abort")),
       poll: (each: unknown) => pushed.push(each),

@@ -124,7 +124,7 @@ describe("The lobby", () => {
     await pass(0);
     ticket(3, {}, { seats: 3 });
     await open(0, ["p1", "p2"]);
-    expect(told.get(2)).to.deep.equal({ type: "join", session: 0 });
+    expect(told.get(2)).to.include({ type: "join", session: 0 });
     Object.assign(sessions.get(0)!, { players: [{ owner: "p0" }, { owner: "p2" }] });
     for (const client of [1, 2]) await lobby.seated(client, 0);
     await pass(SIT_MS);
@@ -184,7 +184,7 @@ describe("The lobby", () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"]);
-      expect(told.get(1)).to.deep.equal({ type: "join", session: 0 });
+      expect(told.get(1)).to.include({ type: "join", session: 0 });
       if (replacement === undefined) sessions.clear();
       else sessions.set(0, { ...sessions.get(0), ...replacement });
       await pass(SIT_MS);
@@ -254,6 +254,30 @@ describe("The lobby's socket", () => {
     await once(socket, "open");
     await once(socket, "close").finally(() => app.close());
   });
+
+  it("closes a seated player's socket to make room for a newcomer when it is nearly full", () =>
+    withScene(
+      () => ({ state: new Uint8Array(3) }),
+      1_000n,
+      async ({ baseUrl }) => {
+        const app = fastify({ forceCloseConnections: true });
+        addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [], sockets: 3 }, systemClock);
+        const site = await enterSite(app, baseUrl);
+        const sockets: WebSocket[] = [];
+        const connect = (url: string): WebSocket => {
+          sockets.push(site.server.connect?.(url) as WebSocket);
+          return sockets.at(-1) as WebSocket;
+        };
+        const server = { ...site.server, connect };
+        const { signal } = new AbortController();
+        await Promise.all(site.guests.map((player) => findTable({ server, player, ticket: TICKET, signal })));
+        // A code of 1006 shows that the server, and not the client, has ended the connection.
+        const closed = Promise.race(sockets.map((socket) => once(socket, "close")));
+        connect("");
+        const [code] = await closed.finally(() => app.close());
+        expect(code).to.equal(1_006);
+      },
+    ));
 
   it("judges a table's start deadline by the chain's clock, and not by the server's", () =>
     withScene(

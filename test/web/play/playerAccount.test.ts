@@ -260,6 +260,17 @@ describe("A guest of the pages", () => {
       expect(await scene.api.sessionsOf(account.index)).to.deep.equal([]);
     }));
 
+  it("takes a free seat although another client has used the nonce that it remembers", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const { server, owner, keys, signIn } = deviceOf(scene, 0);
+      const first = await signIn();
+      const otherTab = await returning(server, NETWORK, owner.address, { ...keys });
+      const terms = { ...TICKET, game: scene.game, stake: 0n, players: 2, setup: new Uint8Array() };
+      for (const [at, player] of [otherTab, first, otherTab].entries())
+        await player?.account.openSession(first.balance, { ...terms, startBy: now() + 60n + BigInt(at) });
+      expect(await scene.api.sessionsOf(first.account.index)).to.have.length(3);
+    }));
+
   it("is told at the next press that a denied opening was executed", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = {};

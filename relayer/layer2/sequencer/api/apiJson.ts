@@ -1,7 +1,7 @@
 import { hexlify } from "ethers";
 import type { Leaf, LeafOf } from "../../../../protocol/layer2/ledger/leaves";
 import { same } from "../../../../protocol/layer2/transition/authority";
-import { RUNNING } from "../../../../protocol/layer2/ledger/leaves";
+import { NO_ADDRESS, RUNNING } from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "../execution/draft";
 import type { SubmissionResult } from "../intake/intake";
 import { addressKey, type OwnerIndex } from "../execution/ownerIndex";
@@ -118,6 +118,37 @@ export function sessionJson({ leaf, halt }: PendingState, index: number): JsonVa
       const slot = keys.findIndex(({ address, expiry }) => expiry !== 0n && same(address, key)) + 1;
       return jsonOf({ player, balance, account, owner, key, slot, nonce });
     }),
+  };
+}
+
+/**
+ * Returns the JSON of the fields that moves have changed in a session, or undefined if anything other than moves has
+ * changed it.
+ * @param changes The changes to the session's leaf, in order.
+ */
+export function moveJson(changes: readonly Change[], halt: Halt): JsonValue | undefined {
+  const session = changes.at(-1)?.after;
+  if (session?.kind !== "Session" || !changes.every(isMove)) return undefined;
+  const { opening, state, extensions, seats } = session;
+  const deadline = unixTime(halt, session.deadline);
+  const endsBy = unixTime(halt, session.endsBy);
+  return jsonOf({ opening, state, deadline, endsBy, extensions, nonces: seats.map(({ nonce }) => nonce) });
+}
+
+/** Returns true if a change advances a seat's nonce in a running session, and gives no seat to another key. */
+function isMove({ before, after }: Change): boolean {
+  if (before?.kind !== "Session" || after?.kind !== "Session") return false;
+  if (before.phase !== RUNNING || before.opening !== after.opening) return false;
+  const hasSameKeys = before.seats.every(({ key }, seat) => same(key, after.seats[seat]?.key ?? NO_ADDRESS));
+  return hasSameKeys && before.seats.some(({ nonce }, seat) => nonce !== after.seats[seat]?.nonce);
+}
+
+/** Returns the JSON of a table for its seats: the session or null, and the result if the table was paid out. */
+export function tableJson(state: PendingState, index: number): Record<string, JsonValue> {
+  const leaf = state.leaf(index);
+  return {
+    session: sessionJson(state, index) ?? null,
+    ...(leaf?.kind === "FinishedSession" && { finished: leafJson(index, leaf) }),
   };
 }
 

@@ -5,9 +5,9 @@ import { addressKey } from "../execution/ownerIndex";
 import { hashKey, type BatchStatus } from "../execution/receipts";
 import { isSeat, type Source } from "../quotas/source";
 import type { Sequencer, SequencerNotification } from "../sequencer";
-import { leafJson, type JsonValue } from "./leafJson";
+import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
-import { ownersOf, receiptJson, resultJson, sessionJson } from "./apiJson";
+import { moveJson, ownersOf, receiptJson, resultJson, sessionJson, tableJson } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
 import { mayRead, outsideSeat, requireScope, tableIndexOf } from "./seatLane";
 import { stateOf } from "./stateRoutes";
@@ -22,7 +22,11 @@ interface Client {
   readonly id: number;
   readonly source: Source;
   readonly topics: Set<string>;
+  /** While a seat's submission is pending, the moves and the payout that its response will carry. */
+  held?: JsonValue[] | undefined;
 }
+
+type Message = Readonly<Record<string, JsonValue>>;
 
 /** Sends a text to clients of a `SocketServer`. */
 export type SendText = (clients: readonly number[], text: string) => void;
@@ -92,7 +96,10 @@ export class Layer2Socket implements SocketHandler {
     this.clients.set(id, client);
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.
     const responded = this.respond(client, text).then((response) => {
-      if (response !== undefined) this.deps.send([id], JSON.stringify(response));
+      if (response === undefined) return;
+      const events = client.held ?? [];
+      client.held = undefined;
+      this.deps.send([id], JSON.stringify(events.length === 0 ? response : { ...response, events }));
     });
     const { state } = this.deps.sequencer;
     if (state !== undefined && (!isSeat(source.id) || mayRead(state, source.id))) return;
@@ -118,20 +125,21 @@ export class Layer2Socket implements SocketHandler {
         receipt: receiptJson(receipt, this.statusOf),
       }));
     }
-    if (state !== undefined) this.tellChanges(state, changes);
+    if (state !== undefined) this.tellChanges(state, changes, receipts.length > 0);
     for (const batch of progressEvents(this.shown, progress)) this.send(BATCHES, () => batch);
     this.shown = { ...progress };
   }
 
-  private tellChanges(state: PendingState, changes: readonly Change[]): void {
-    const sessions = changes.filter(({ before, after }) => before?.kind === "Session" || after?.kind === "Session");
-    for (const index of new Set(sessions.map((change) => change.index))) {
-      this.endPastSeats(state, index);
-      const event = (): JsonValue => ({ event: "session", index, session: sessionJson(state, index) ?? null });
-      this.send(topicOf.session(index), event, state);
+  /** @param areLogged True if the changes are known to be in the log. */
+  private tellChanges(state: PendingState, changes: readonly Change[], areLogged: boolean): void {
+    const sessions = new Map<number, Change[]>();
+    for (const change of changes) {
+      if (change.before?.kind !== "Session" && change.after?.kind !== "Session") continue;
+      sessions.set(change.index, [...(sessions.get(change.index) ?? []), change]);
     }
+    for (const [index, own] of sessions) this.tellSession(state, index, areLogged ? own : []);
     for (const { owner, leaves } of ownersOf(state, changes)) {
-      const event = (): JsonValue => ({
+      const event = (): Message => ({
         event: "owner",
         owner: hexlify(owner),
         leaves: [...leaves].sort((a, b) => a - b),
@@ -140,21 +148,37 @@ export class Layer2Socket implements SocketHandler {
     }
   }
 
+  /**
+   * Sends a session to its subscribers. Seats get only the fields that moves have changed, as those were logged, so the
+   * event does not wait for the transactions that were executed later.
+   */
+  private tellSession(state: PendingState, index: number, logged: readonly Change[]): void {
+    this.endPastSeats(state, index);
+    const clients = [...(this.subscribers.of(topicOf.session(index)) ?? [])];
+    const seats = clients.filter(({ source }) => isSeat(source.id));
+    const others = clients.filter(({ source }) => !isSeat(source.id));
+    if (seats.length > 0) {
+      const move = moveJson(logged, state.halt);
+      if (move !== undefined) void this.enqueue(seats, { event: "move", index, move }, undefined);
+      else void this.enqueue(seats, { event: "session", index, ...tableJson(state, index) }, state);
+    }
+    if (others.length > 0)
+      void this.enqueue(others, { event: "session", index, session: sessionJson(state, index) ?? null }, state);
+  }
+
   /** Ends the subscriptions of seat tokens that are no longer valid for a leaf, and notifies their clients. */
   private endPastSeats(state: PendingState, index: number): void {
     for (const client of this.subscribers.of(topicOf.session(index)) ?? []) {
       if (!isSeat(client.source.id) || mayRead(state, client.source.id)) continue;
       this.subscribers.delete(topicOf.session(index), client);
-      void this.enqueue([client.id], { event: "session", index, session: null }, state);
+      void this.enqueue([client], { event: "session", index, session: null }, state);
     }
   }
 
   /** Encodes an event once, and only if somebody subscribed to it. */
-  private send(topic: string, event: () => JsonValue, state?: PendingState): void {
+  private send(topic: string, event: () => Message, state?: PendingState): void {
     const subscribed = this.subscribers.of(topic);
-    if (subscribed === undefined) return;
-    const clients = [...subscribed].map(({ id }) => id);
-    void this.enqueue(clients, event(), state);
+    if (subscribed !== undefined) void this.enqueue([...subscribed], event(), state);
   }
 
   /**
@@ -162,15 +186,26 @@ export class Layer2Socket implements SocketHandler {
    * @param state The state that the message was just read from. The message waits until that state is durable. If the
    * sequencer stops serving first, the message is dropped and the result rejects, which the caller may ignore.
    */
-  private enqueue(clients: readonly number[], message: JsonValue, state: PendingState | undefined): Promise<void> {
-    const [text, before] = [JSON.stringify(message), this.sent];
-    const sending = Promise.all([before, state?.durable()]).then(() => this.deps.send(clients, text));
+  private enqueue(clients: readonly Client[], message: Message, state: PendingState | undefined): Promise<void> {
+    const before = this.sent;
+    const sending = Promise.all([before, state?.durable()]).then(() => this.deliver(clients, message));
     this.sent = sending.catch(() => before);
     return sending;
   }
 
+  /** Sends a message now. A seat that is waiting for a receipt gets a move or the payout in the same frame as that. */
+  private deliver(clients: readonly Client[], message: Message): void {
+    const canWait = message.event === "move" || (message.event === "session" && "finished" in message);
+    const receivers: number[] = [];
+    for (const { id, held } of clients) {
+      if (canWait && held !== undefined) held.push(message);
+      else receivers.push(id);
+    }
+    if (receivers.length > 0) this.deps.send(receivers, JSON.stringify(message));
+  }
+
   /** Returns the response to a message, or undefined if it has already been sent in order with the events. */
-  private async respond(client: Client, text: string): Promise<JsonValue | undefined> {
+  private async respond(client: Client, text: string): Promise<Message | undefined> {
     let id: string | number | null = null;
     try {
       const { sequencer, rate } = this.deps;
@@ -182,14 +217,16 @@ export class Layer2Socket implements SocketHandler {
       if ("submit" in message) {
         requireScope(sequencer.state, client.source.id, message.submit);
         rate.require(client.source, message.submit.length - paid);
+        if (isSeat(client.source.id)) client.held ??= [];
         const results = await sequencer.intake.submit(client.source.address, message.submit, client.source.id);
         // The events that the transactions caused precede the response.
         await this.sent;
         return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
       }
+      if ("ping" in message) return { id };
       if ("unsubscribe" in message) this.change(client, message.unsubscribe, "delete");
       else if (isSeat(client.source.id)) {
-        await this.enqueue([client.id], { id, ...this.subscribeSeat(client, message.subscribe) }, state);
+        await this.enqueue([client], { id, ...this.subscribeSeat(client, message.subscribe) }, state);
         return undefined;
       } else this.subscribe(client, message.subscribe);
       return { id, subscribed: topicsOf(client) };
@@ -211,12 +248,7 @@ export class Layer2Socket implements SocketHandler {
     if (batches || transactions.length + owners.length > 0 || sessions.some((each) => each !== index))
       throw outsideSeat();
     this.change(client, topics, "add");
-    const leaf = state?.leaf(index);
-    return {
-      subscribed: topicsOf(client),
-      session: sessionJson(state as PendingState, index) ?? null,
-      ...(leaf?.kind === "FinishedSession" && { finished: leafJson(index, leaf) }),
-    };
+    return { subscribed: topicsOf(client), ...tableJson(state as PendingState, index) };
   }
 
   private subscribe(client: Client, topics: Topics): void {
@@ -248,8 +280,8 @@ type Numbers = { readonly [Name in (typeof STATUSES)[number][0]]: bigint };
  * Returns the events for the changes in batch progress. An event's status also applies to all earlier batches, except
  * for `rolledBack`, which applies to all later ones.
  */
-function progressEvents(before: Numbers, after: Numbers): readonly JsonValue[] {
-  const batchEvent = (number: bigint, status: string): JsonValue => ({
+function progressEvents(before: Numbers, after: Numbers): readonly Message[] {
+  const batchEvent = (number: bigint, status: string): Message => ({
     event: "batch",
     number: number.toString(),
     status,

@@ -104,6 +104,7 @@ const id = z.union([z.int(), z.string().max(64)]);
 /** Message of a WebSocket client. */
 export const clientMessage = z.union([
   z.strictObject({ id, submit: transactions }),
+  z.strictObject({ id, ping: z.literal(true) }),
   z.strictObject({ id, subscribe: topics }),
   z.strictObject({ id, unsubscribe: topics }),
 ]);

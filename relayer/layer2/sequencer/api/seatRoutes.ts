@@ -6,8 +6,9 @@ import type { Tokens } from "../../../../runtime/http/tokens";
 import type { Clock } from "../../../../runtime/ports";
 import { isSeat } from "../quotas/source";
 import type { Sequencer } from "../sequencer";
+import { sessionJson } from "./apiJson";
 import { seatRequest } from "./requestMessages";
-import { MAX_SEAT_BYTES, seatSubject, seatsOf, senderOf } from "./seatLane";
+import { MAX_SEAT_BYTES, seatSubject, seatsOf, senderOf, tableIndexOf } from "./seatLane";
 import { stateOf } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 
@@ -22,7 +23,10 @@ export interface SeatRoutesDeps {
   readonly seats?: { readonly tokens: Tokens; readonly clock: Pick<Clock, "now"> } | undefined;
 }
 
-/** Registers the route that issues a seat token for a signed request, and renews one without a signature. */
+/**
+ * Registers the route that issues a seat token for a signed request, and renews one without a signature. The response
+ * also has the session, which shows a player who has just sat down whether the game has started.
+ */
 export function seatRoutes(api: FastifyInstance, deps: SeatRoutesDeps, rate: SubmissionRate): void {
   const { sequencer, seats } = deps;
   api.post(SEATS_PATH, { bodyLimit: MAX_SEAT_BYTES }, async (request, reply) => {
@@ -40,8 +44,11 @@ export function seatRoutes(api: FastifyInstance, deps: SeatRoutesDeps, rate: Sub
       const key = sequencer.intake.signerOf(getBytes(hashMessage(seatRequestText(deps, asked))), signature);
       subject = key && seatSubject(asked.index, asked.opening, key);
     }
-    if (subject === undefined || seatsOf(stateOf(sequencer), subject).length === 0)
+    const state = stateOf(sequencer);
+    if (subject === undefined || seatsOf(state, subject).length === 0)
       throw new HttpError(403, "WRONG_SEAT", "This key cannot move for any seat at this table. Sit down first.");
-    return { token: seats.tokens.issue(subject, SEAT_TOKEN_SECONDS) };
+    const session = sessionJson(state, tableIndexOf(subject));
+    await state.durable();
+    return { token: seats.tokens.issue(subject, SEAT_TOKEN_SECONDS), session };
   });
 }

@@ -156,7 +156,7 @@ describe("Two people without a wallet", () => {
     await ada.page.evaluate(`(() => {
       const { send } = WebSocket.prototype;
       WebSocket.prototype.send = function (data) {
-        if (new URL(this.url).pathname !== "/lobby") send.call(this, data);
+        if (data !== '{"type":"hello"}') send.call(this, data);
       };
     })()`);
     await button(ada.page, "Yes, resign").click();

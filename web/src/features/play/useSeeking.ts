@@ -11,6 +11,7 @@ import { isFast } from "../../../../sdk/site/tableSettings";
 import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
 import { ownItem } from "../../account/items";
+import { keepFoundTable } from "./foundTable";
 import { keepSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
 
@@ -55,6 +56,7 @@ export function useSeeking() {
     });
     if (table === undefined) return next.current && sit(next.current, itemId);
     keep(table);
+    keepFoundTable(table);
     return tableName(table);
   };
   /**

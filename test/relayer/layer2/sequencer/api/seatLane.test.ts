@@ -78,7 +78,7 @@ describe("A move that is not in the log yet", () => {
       const move = await moveOf(seats, 0, Uint8Array.of(4));
       const before = sequencer.state?.leaf(index);
       const isExecuted = (): boolean => !isDeepStrictEqual(sequencer.state?.leaf(index), before);
-      const pushed = () => received.filter(({ event }) => event === "session");
+      const pushed = () => received.filter(({ event }) => event !== undefined);
       const stall = stallLog(sequencer, isExecuted);
       try {
         const moved = seats.send(SUBMIT, undefined, { transactions: [move] });

@@ -1,18 +1,17 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import { wordToHex } from "../../../../../protocol/hex";
 import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
 import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
 import { apiOf } from "../../../../../sdk/site/siteL2";
 import { Table, type TableView } from "../../../../../sdk/site/table";
-import { forcingAt } from "../../../../../sdk/site/watch";
+import { forcingAt, watch } from "../../../../../sdk/site/watch";
 import { store } from "../../../account/owner";
-import { isLive, onChange } from "../../../chain/changes";
 import { requireNetwork, server } from "../../../chain/networkState";
 import { formatError } from "../../../chain/errorMessages";
+import { takeFoundTable } from "../foundTable";
 import { signedSeat } from "../signedSeats";
 
 /**
@@ -30,7 +29,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
       const own = new Table({
         api: apiOf(server),
         player,
-        session,
+        session: takeFoundTable(session),
         agreed: signedSeat(tableName(session)),
         rules,
         store,
@@ -42,15 +41,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
       const poll = (): void => own.poll();
       for (const event of ["online", "pageshow"]) addEventListener(event, poll, { signal });
       document.addEventListener("visibilitychange", poll, { signal });
-      const ends = [
-        onChange(`table:${session.index}`, (pushed) => own.poll(pushed)),
-        onChange(wordToHex(session.opening), () => own.compare()),
-        isLive.subscribe((live) => {
-          own.isTold = live;
-          poll();
-        }),
-      ];
-      await own.follow(signal, server).finally(() => ends.forEach((end) => end()));
+      await watch(server, own, session, signal);
     };
     follow().catch((error: unknown) => (problem.value = formatError(error)));
     return () => closed.abort();
