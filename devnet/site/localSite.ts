@@ -77,7 +77,6 @@ export async function startLocalSite(
     ...names,
     walletRpc: chain.node.url,
   });
-  const appSettings = options.apps?.reduce((all, app) => ({ ...all, ...app.sponsorSettings }), {});
   const local = options.hasDefaultLimits === true ? BEHIND_PROXY : LOCAL;
   const file = {
     ...{ name: NAME, stake: local.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
@@ -102,7 +101,7 @@ export async function startLocalSite(
     },
     bots: { port: await freePort() },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
-    sponsor: { ...local.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+    sponsor: { ...local.sponsor, ...sponsorSettingsOf(options), port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
   const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");
@@ -119,10 +118,7 @@ export async function startLocalSite(
     ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
     config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
-    async pids() {
-      const services = Object.entries((await report()).services);
-      return Object.fromEntries(services.flatMap(([name, { pid }]) => (pid === undefined ? [] : [[name, pid]])));
-    },
+    pids: async () => pidsOf(await report()),
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};
       if (pid === undefined) throw new Error(`${service} does not run`);
@@ -132,6 +128,15 @@ export async function startLocalSite(
       await ready();
     },
   };
+}
+
+function sponsorSettingsOf({ apps = [] }: LocalSiteOptions): object {
+  return apps.reduce((all, app) => ({ ...all, ...app.sponsorSettings }), {});
+}
+
+function pidsOf({ services }: SiteReport): Record<string, number> {
+  const running = Object.entries(services).flatMap(([name, { pid }]) => (pid === undefined ? [] : [[name, pid]]));
+  return Object.fromEntries(running);
 }
 
 function listed({ home, remote }: LocalChains, { gold, frost, cos }: LocalTokens): readonly ListedToken[] {

@@ -26,10 +26,8 @@ const DIRECTORY = resolve(__dirname, "../../.data/bench-tables");
 /** The batch age of a public site. */
 const BATCH_AGE_MS = 15_000;
 /** The time from posting a batch until the site's services have executed it. */
-const EXECUTED_MS = 4_000;
+const EXECUTED_MS = 6_000;
 const IDLE_MS = 5_000;
-/** The time in which the services finish the work of closing connections. */
-const CLOSED_MS = 1_000;
 
 /** The elapsed time of a phase and the CPU time that it used, in milliseconds. */
 interface Usage {
@@ -126,7 +124,8 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi) {
   const postingGas = await benchmark.postingGas(setup.sealed);
   const moves = await benchmark.run("playOnlyMoves");
   await benchmark.run("leave");
-  await delay(CLOSED_MS);
+  await benchmark.posted();
+  await delay(EXECUTED_MS);
   const idle = await benchmark.measure(() => delay(IDLE_MS));
 
   const perGame = costOf(games, idle, games.result.games);
@@ -165,8 +164,8 @@ async function runSite(tables: number, sdkTables: number) {
     useAnvil: true,
     directory: DIRECTORY,
     apps: [],
-    // Each player has one WebSocket at the web server.
-    settings: { sequencer: { batch: { ageMs: BATCH_AGE_MS } }, web: { sockets: 2 * tables + 100 } },
+    // Each player has one WebSocket at the web server, and the lobby keeps a tenth of its limit free.
+    settings: { sequencer: { batch: { ageMs: BATCH_AGE_MS } }, web: { sockets: 3 * tables + 100 } },
     onProgress: console.log,
     artifacts: async () => buildArtifacts(),
   });

@@ -21,6 +21,9 @@ const TABLES = z.object({
   moveP95Ms: number,
   lostMoves: number,
   siteCores: number,
+  machineCores: number,
+  gameCpuRatio: number,
+  moveCpuRatio: number,
   postingGasPerGame: number,
 });
 const SEGMENT = z.object({ micros: number, work: number });
@@ -95,13 +98,17 @@ function gamesTable({ seatedPlayersBySample }: Layer2): string {
   return alignedTable(["Game", "Call gas", "Seated players"], rows);
 }
 
-function siteTable({ tables, moveP50Ms, moveP95Ms, lostMoves, siteCores }: Tables): string {
+function siteTable(results: Tables): string {
+  const { tables, moveP50Ms, moveP95Ms, lostMoves, siteCores, gameCpuRatio, moveCpuRatio } = results;
   const rows = [
     ["Seated players", exact(2 * tables)],
     ["Median time for a move to reach the opponent", `${exact(moveP50Ms)} ms`],
     ["95th percentile of that time", `${exact(moveP95Ms)} ms`],
     ["Lost moves", exact(lostMoves)],
-    ["CPU that the site needs to keep the pace", `${siteCores} cores`],
+    ["CPU that the site uses", `${siteCores} cores`],
+    ["CPU that all processes use together", `${results.machineCores} cores`],
+    ["CPU time per game, against a minimal server", `${gameCpuRatio} times`],
+    ["CPU time per move, against a minimal server", `${moveCpuRatio} times`],
   ];
   return alignedTable(["Measurement", "Result"], rows);
 }

@@ -20,6 +20,7 @@ import { clientOf, noTraffic } from "./clients";
 import { CELLS, GAME_SECONDS, MOVE_MS, inParallel } from "./game";
 import { Pair } from "./pair";
 import { takeSdkSeat } from "./sdkSeat";
+import { takeThinSeat } from "./thinSeat";
 
 // The process that simulates the players of `npm run bench -- tables`. Its parent sends the name of a method of
 // `Players`, and receives the method's result.
@@ -95,7 +96,7 @@ export class Players {
         rules,
         ticket,
       }));
-      return new Pair(visits, takeSdkSeat);
+      return new Pair(visits, usesSdk(table) ? takeSdkSeat : takeThinSeat);
     });
   }
 

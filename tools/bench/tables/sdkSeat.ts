@@ -1,7 +1,7 @@
-import { toBeHex } from "ethers";
+import { getBytes, toBeHex } from "ethers";
+import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { findTable } from "../../../sdk/site/lobby";
 import { memoryKeyStore } from "../../../sdk/site/playerAccount";
-import { progressOf } from "../../../sdk/site/postedApi";
 import { Table } from "../../../sdk/site/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
 import { CELLS } from "./game";
@@ -27,7 +27,8 @@ export async function takeSdkSeat({ server, player, network, rules, ticket, sign
     },
     get moves() {
       const { phase, session: shown } = table.view;
-      return phase === "over" ? CELLS.length : Number(progressOf(shown?.players ?? []));
+      if (phase !== "playing" || shown === undefined) return phase === "over" ? CELLS.length : 0;
+      return ticTacToe.read(getBytes(shown.state)).cells.filter((mark) => mark !== undefined).length;
     },
     get isPaid() {
       return table.view.isPaid;
