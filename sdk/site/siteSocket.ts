@@ -22,13 +22,11 @@ export interface Subscriber {
 }
 
 export interface Subscription {
-  /** Resolves when the subscription has ended. The result is true if the connection failed or the server closed it. */
-  readonly ended: Promise<boolean>;
+  /** Resolves when the subscription or its connection has ended. */
+  readonly ended: Promise<void>;
   /** Reads the subscriber's topics again. */
   update(): void;
   end(): void;
-  /** Closes the connection for all its users, for example because the device is offline. */
-  disconnect(): void;
 }
 
 /** The use of a connection for one matchmaking ticket. */
@@ -54,11 +52,11 @@ const connections = new WeakMap<Server, Set<SiteSocket>>();
 class SiteSocket {
   visitor: Visitor | undefined;
   /** The subscribers, each with the function that resolves its `ended`. */
-  private readonly subscribers = new Map<Subscriber, (hasFailed: boolean) => void>();
+  private readonly subscribers = new Map<Subscriber, () => void>();
   private readonly socket: SocketLike;
   private subscribed: readonly string[] = [];
   private isClosed = false;
-  private idleTimer = setTimeout(() => this.close(true), IDLE_TIMEOUT_MS);
+  private idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS);
   private lingerTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -72,7 +70,7 @@ class SiteSocket {
       throw error;
     }
     connections.set(server, (connections.get(server) ?? new Set<SiteSocket>()).add(this));
-    for (const type of ["close", "error"] as const) this.socket.addEventListener(type, () => this.close(true));
+    for (const type of ["close", "error"] as const) this.socket.addEventListener(type, () => this.close());
     this.socket.addEventListener("message", ({ data }) => this.receive(String(data)));
     this.socket.addEventListener("open", () => {
       if (this.isClosed) return;
@@ -88,16 +86,16 @@ class SiteSocket {
 
   subscribe(subscriber: Subscriber): Subscription {
     clearTimeout(this.lingerTimer);
-    const ended = new Promise<boolean>((resolve) => this.subscribers.set(subscriber, resolve));
+    const ended = new Promise<void>((resolve) => this.subscribers.set(subscriber, resolve));
     this.update();
     if (this.socket.readyState === OPEN) subscriber.onOpen();
     const end = (): void => {
-      this.subscribers.get(subscriber)?.(false);
+      this.subscribers.get(subscriber)?.();
       if (!this.subscribers.delete(subscriber)) return;
       this.update();
       this.lingerIfUnused();
     };
-    return { ended, end, update: () => this.update(), disconnect: () => this.close(true) };
+    return { ended, end, update: () => this.update() };
   }
 
   visit(visitor: Visitor): LobbyVisit {
@@ -107,12 +105,12 @@ class SiteSocket {
     const end = (hasBegun: boolean): void => {
       this.visitor = undefined;
       if (hasBegun) this.lingerIfUnused();
-      else this.close(false);
+      else this.close();
     };
     return { end, send: (message) => this.send(message) };
   }
 
-  close(hasFailed: boolean): void {
+  close(): void {
     if (this.isClosed) return;
     this.isClosed = true;
     connections.get(this.server)?.delete(this);
@@ -120,13 +118,13 @@ class SiteSocket {
     clearTimeout(this.lingerTimer);
     this.socket.close();
     this.visitor?.onClose();
-    for (const resolve of this.subscribers.values()) resolve(hasFailed);
+    for (const resolve of this.subscribers.values()) resolve();
     this.subscribers.clear();
   }
 
   private lingerIfUnused(): void {
     if (this.isClosed || this.visitor !== undefined || this.subscribers.size > 0) return;
-    this.lingerTimer = setTimeout(() => this.close(false), LINGER_MS);
+    this.lingerTimer = setTimeout(() => this.close(), LINGER_MS);
   }
 
   /** Sends the list of topics if it has changed. A result is reported only once, so its topic need not be removed. */
@@ -148,7 +146,7 @@ class SiteSocket {
   private receive(text: string): void {
     if (this.isClosed) return;
     clearTimeout(this.idleTimer);
-    this.idleTimer = setTimeout(() => this.close(true), IDLE_TIMEOUT_MS);
+    this.idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS);
     let message: unknown;
     try {
       message = JSON.parse(text);
@@ -177,6 +175,6 @@ export async function visitLobby(server: Server, visitor: Visitor): Promise<Lobb
   const unused = connectionsOf(server).find((each) => each.path === LOBBY_PATH && each.visitor === undefined);
   if (unused !== undefined) return unused.visit(visitor);
   await ensureToken(server);
-  for (const connection of connectionsOf(server)) if (connection.path === CHANGES_PATH) connection.close(false);
+  for (const connection of connectionsOf(server)) if (connection.path === CHANGES_PATH) connection.close();
   return new SiteSocket(server, LOBBY_PATH).visit(visitor);
 }

@@ -31,6 +31,13 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });
 
+/** Returns the topic of the site's change stream for each kind of notification that a table can need. */
+export const topicsOf = (session: SessionId) => ({
+  moves: `table:${session.index}`,
+  batches: wordToHex(session.opening),
+  result: RESULT_TOPIC + tableName(session),
+});
+
 type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold" | "needs" | "onNeeds">;
 
 /**
@@ -59,11 +66,7 @@ export async function watch(server: Server, table: Watched, session: SessionId, 
 
 /** Subscribes to the topics that the table needs, until the connection ends. */
 async function listen(server: Server, table: Watched, session: SessionId, hasMissed: boolean, signal: AbortSignal) {
-  const topics = {
-    moves: `table:${session.index}`,
-    batches: wordToHex(session.opening),
-    result: RESULT_TOPIC + tableName(session),
-  };
+  const topics = topicsOf(session);
   const subscription = subscribe(server, {
     maxTopics: Object.keys(topics).length,
     topics: () => table.needs.map((need) => topics[need]),

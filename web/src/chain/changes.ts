@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
-import { subscribe, type Subscription } from "../../../sdk/site/siteSocket";
-import { isUnavailable, readyNetwork, refreshNetwork, server } from "./networkState";
+import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
+import { isUnavailable, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
 /**
@@ -9,33 +9,43 @@ const STARTING_MS = 700;
  */
 const MAX_BACKOFF_DOUBLINGS = 3;
 const MAX_PAUSE_MS = 30_000;
-/** The number of topics for the page's queries. The connection's other topics are left for tables. */
-const MAX_TOPICS = 16;
+/** The connection is considered dead after this long without a message. The server sends one within 50 seconds. */
+const IDLE_TIMEOUT_MS = 60_000;
 
 /** True while the server is pushing change notifications to this page. Otherwise, queries fall back to polling. */
 export const isLive = signal(false);
 
-const listeners = new Set<{ readonly topic: string; readonly listener: () => void }>();
-let subscription: Subscription | undefined;
+/**
+ * Called when the data of a topic may have changed.
+ * @param pushed The table's game session or result, if the notification included it.
+ */
+type Listener = (pushed?: unknown) => void;
+
+const listeners = new Set<{ readonly topic: string; readonly listener: Listener }>();
+let socket: WebSocket | undefined;
+let subscribed = "";
 
 /**
  * Subscribes to a topic of the change stream at `CHANGES_PATH`, and calls `listener` whenever its data may have
  * changed. Returns a function that unsubscribes.
  */
-export function onChange(topic: string, listener: () => void): () => void {
+export function onChange(topic: string, listener: Listener): () => void {
   const entry = { topic: topic.toLowerCase(), listener };
-  const update = (): void => subscription?.update();
   listeners.add(entry);
-  setTimeout(update);
+  setTimeout(subscribe);
   return () => {
     listeners.delete(entry);
-    setTimeout(update);
+    setTimeout(subscribe);
   };
+}
+
+function subscribe(): void {
+  const topics = JSON.stringify([...new Set([...listeners].map(({ topic }) => topic))].slice(-MAX_TOPICS));
+  if (socket?.readyState === WebSocket.OPEN && topics !== subscribed) socket.send((subscribed = topics));
 }
 
 /** Keeps the network configuration up to date and the change stream connected, for as long as the page is open. */
 export async function followSite(): Promise<void> {
-  addEventListener("offline", () => subscription?.disconnect());
   for (let [failures, hasMissed] = [0, false]; ;) {
     isUnavailable.value = await refreshNetwork().then(
       () => false,
@@ -53,23 +63,36 @@ export async function followSite(): Promise<void> {
 
 /**
  * Listens to the change stream until the connection ends. Resolves to true if the connection lasted longer than
- * `MAX_PAUSE_MS`, or if matchmaking has replaced it.
+ * `MAX_PAUSE_MS`.
  */
-async function listen(hasMissed: boolean): Promise<boolean> {
-  const began = performance.now();
-  const tell = (changed?: string): void => {
-    for (const { topic, listener } of [...listeners]) if (topic === (changed ?? topic)) listener();
+function listen(hasMissed: boolean): Promise<boolean> {
+  const [own, began] = [new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH), performance.now()];
+  const tell = (changes?: readonly Change[]): void => {
+    const told = changes && new Map(changes.map((each) => (typeof each === "string" ? [each, undefined] : each)));
+    for (const { topic, listener } of [...listeners]) if (told?.has(topic) ?? true) listener(told?.get(topic));
   };
-  subscription = subscribe(server, {
-    maxTopics: MAX_TOPICS,
-    topics: () => [...new Set([...listeners].map(({ topic }) => topic))].slice(-MAX_TOPICS),
-    onOpen() {
-      isLive.value = true;
+  return new Promise((resolve) => {
+    let idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
+    // A dead connection can take minutes to close, so do not wait for its close event.
+    function end(): void {
+      clearTimeout(idleTimer);
+      removeEventListener("offline", end);
+      own.onclose = own.onmessage = null;
+      own.close();
+      isLive.value = false;
+      resolve(performance.now() - began > MAX_PAUSE_MS);
+    }
+    addEventListener("offline", end);
+    own.onclose = end;
+    own.onopen = () => {
+      [socket, subscribed, isLive.value] = [own, "", true];
+      subscribe();
       if (hasMissed) tell();
-    },
-    onChange: tell,
+    };
+    own.onmessage = ({ data }: MessageEvent<string>) => {
+      clearTimeout(idleTimer);
+      idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
+      tell(JSON.parse(data) as readonly Change[]);
+    };
   });
-  const hasFailed = await subscription.ended;
-  isLive.value = false;
-  return !hasFailed || performance.now() - began > MAX_PAUSE_MS;
 }

@@ -7,12 +7,42 @@ import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
 import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
 import { apiOf } from "../../../../../sdk/site/siteL2";
 import { Table, type TableView } from "../../../../../sdk/site/table";
-import { forcingAt, watch } from "../../../../../sdk/site/watch";
+import { forcingAt, topicsOf } from "../../../../../sdk/site/watch";
 import { store } from "../../../account/owner";
+import { isLive, onChange } from "../../../chain/changes";
 import { requireNetwork, server } from "../../../chain/networkState";
 import { formatError } from "../../../chain/errorMessages";
 import { takeFoundTable } from "../foundTable";
 import { signedSeat } from "../signedSeats";
+
+/** Feeds a table the notifications that it needs from the page's change stream. Returns a function that stops this. */
+function subscribeTable(table: Table, session: SessionId): () => void {
+  const topics = topicsOf(session);
+  const subscriptions = new Map<Table["needs"][number], () => void>();
+  const subscribeTo = (needs: Table["needs"]): void => {
+    for (const [need, end] of subscriptions) {
+      if (needs.includes(need)) continue;
+      end();
+      subscriptions.delete(need);
+    }
+    for (const need of needs) {
+      const listener = (pushed?: unknown): void => (need === "moves" ? table.poll(pushed) : table.compare(pushed));
+      if (!subscriptions.has(need)) subscriptions.set(need, onChange(topics[need], listener));
+    }
+  };
+  table.onNeeds = () => subscribeTo(table.needs);
+  table.onNeeds();
+  // After a reconnection, the stream itself calls every listener.
+  const endStatus = isLive.subscribe((live) => {
+    table.isTold = live;
+    if (!live) table.poll();
+  });
+  return () => {
+    table.onNeeds = () => undefined;
+    subscribeTo([]);
+    endStatus();
+  };
+}
 
 /**
  * Tracks a table's state while the component is mounted. If `player` is undefined, it follows the table as a spectator.
@@ -41,7 +71,8 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
       const poll = (): void => own.poll();
       for (const event of ["online", "pageshow"]) addEventListener(event, poll, { signal });
       document.addEventListener("visibilitychange", poll, { signal });
-      await watch(server, own, session, signal);
+      const following = own.follow(signal, server);
+      await following.finally(subscribeTable(own, session));
     };
     follow().catch((error: unknown) => (problem.value = formatError(error)));
     return () => closed.abort();
