@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, toBeHex } from "ethers";
+import { AbiCoder, ZeroAddress, ZeroHash, toBeHex } from "ethers";
 import { setImmediate as settle } from "node:timers/promises";
 import { COS_STAKING } from "../../../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../../../protocol/abi/gameRegistry";
@@ -38,7 +38,8 @@ class Chain {
         : COS_STAKING.encodeEventLog("PledgeWithdrawn", { position, to: ROLLUP, amount: -amount });
     this.staked.set(owner, (this.staked.get(owner) ?? 0n) + amount);
     this.block += 1n;
-    this.events.push({ ...log, blockNumber: this.block } as unknown as ChainLog);
+    const place = { blockNumber: this.block, blockHash: ZeroHash, transactionHash: ZeroHash, logIndex: 0 };
+    this.events.push({ ...log, ...place, address: ZeroAddress });
   }
 
   /** Returns an owner's share after a pause, once the reads that are then due have finished. */
