@@ -86,6 +86,8 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
   /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
   readonly preload?: string;
+  /** Set to false to start no relayers. Messages are then not delivered, and batches are not certified. */
+  readonly hasRelayers?: boolean;
   /** Module that the standalone sequencer loads first. Default none. */
   readonly sequencerPreload?: string;
   /** URL of a PostgreSQL database, with which the first operator runs two relayers and an API-only process. */
@@ -203,7 +205,7 @@ async function startProcesses(
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     return starting;
   };
-  const places = await relayerPlaces(operators, options.postgres);
+  const places = options.hasRelayers === false ? [] : await relayerPlaces(operators, options.postgres);
   const startRelayers = async (): Promise<readonly RelayerProcess[]> => {
     const started = await Promise.all(
       places.map((place) =>
@@ -214,7 +216,7 @@ async function startProcesses(
         ),
       ),
     );
-    onProgress(`relayers: ${started.map(({ name, url }) => `${name} ${url}`).join(", ")}`);
+    if (started.length > 0) onProgress(`relayers: ${started.map(({ name, url }) => `${name} ${url}`).join(", ")}`);
     return started;
   };
   const startLayer2 = async (): Promise<RelayerProcess> => {

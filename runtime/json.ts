@@ -1,4 +1,4 @@
-import { isAddress, hexlify } from "ethers";
+import { isAddress } from "ethers";
 import * as z from "zod";
 
 /** Largest integer that the store can hold. */
@@ -47,12 +47,13 @@ export type Json<T> = T extends bigint | Uint8Array
 
 export function toJson<T>(value: T): Json<T> {
   if (typeof value === "bigint") return value.toString() as Json<T>;
-  if (value instanceof Uint8Array) return hexlify(value) as Json<T>;
+  if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString("hex")}` as Json<T>;
   if (Array.isArray(value)) return value.map((each) => toJson<unknown>(each)) as Json<T>;
   if (typeof value !== "object" || value === null) return value as Json<T>;
-  return Object.fromEntries(
-    Object.entries(value)
-      .filter(([, each]) => each !== undefined)
-      .map(([name, each]) => [name, toJson<unknown>(each)]),
-  ) as Json<T>;
+  const json: Record<string, unknown> = {};
+  for (const name of Object.keys(value)) {
+    const each: unknown = value[name as keyof T];
+    if (each !== undefined) json[name] = toJson(each);
+  }
+  return json as Json<T>;
 }

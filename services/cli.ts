@@ -3,6 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { lowerPriority } from "../runtime/lowerPriority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
 import type { SiteInitOptions } from "./supervisor/initSite";
@@ -117,14 +118,15 @@ program
     process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startPrivateServer(options, log));
   });
 
-for (const [name, { description, start }] of Object.entries(SERVICES)) {
+for (const [name, { description, isBackground, start }] of Object.entries(SERVICES)) {
   add(name, `run only this service: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;
     // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
     const stop = (): void => void process.kill(process.pid, "SIGTERM");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
-    if (name !== "web") await useFastKeccak();
+    if (isBackground) lowerPriority();
+    await useFastKeccak();
     return serve({ operator: name, level: site.logLevel }, async (log) => {
       const started = await start(site, log, signal);
       log.info({ address: started.address }, `${name} started`);

@@ -24,7 +24,7 @@ const OPERATORS = 4;
 
 export interface PlaygroundOptions extends Pick<
   LocalNetworkOptions,
-  "directory" | "onProgress" | "challengeSeconds" | "pollMs" | "endpointsOf" | "useAnvil" | "adjust"
+  "directory" | "onProgress" | "challengeSeconds" | "pollMs" | "endpointsOf" | "useAnvil" | "adjust" | "hasRelayers"
 > {
   /**
    * Returns the compiled contracts. It is called after the web app has started, because it may have to compile them.

@@ -75,8 +75,11 @@ export type FromLobby =
   | { readonly type: "open"; readonly guests: readonly string[]; readonly game?: unknown; readonly time?: number }
   /** The player is to join the session at this leaf index. `table` is that session in the sequencer's JSON format. */
   | { readonly type: "join"; readonly session: number; readonly table?: unknown; readonly time?: number }
-  /** The game has started. The connection can now be used for another ticket, starting with `hello`. */
-  | { readonly type: "begun" }
+  /**
+   * The game has started, and `table` is its session in the sequencer's JSON format. The connection can now be used for
+   * another ticket, starting with `hello`.
+   */
+  | { readonly type: "begun"; readonly table?: unknown }
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
   | {
       readonly type: "rejected";

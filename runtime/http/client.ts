@@ -71,7 +71,7 @@ export function identifyClient(server: Server, request: RequestHead, ip = "0.0.0
   const verified = verifiedToken(server, request);
   const anonymous = anonymousClient(ip);
   if (verified?.subject.startsWith(CLIENT_SUBJECT) !== true) return anonymous;
-  return { ...anonymous, id: verified.subject, token: verified.token };
+  return { id: verified.subject, address: anonymous.address, ip, token: verified.token };
 }
 
 /** Returns the sender of a request. Every limit on what the public can do is keyed by this function's result. */

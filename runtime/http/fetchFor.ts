@@ -1,6 +1,5 @@
 import * as http from "node:http";
 import * as https from "node:https";
-import { text } from "node:stream/consumers";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { headersFor, type Client } from "./client";
 
@@ -13,17 +12,21 @@ const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
  * Sends a request to another service. This is used instead of Node's `fetch`, which takes several times as much CPU.
  * Redirects are not followed.
  */
-export const serviceFetch: Fetch = (url, { body, ...init }) =>
+export const serviceFetch: Fetch = (url, { method, headers, body, signal }) =>
   new Promise((resolve, reject) => {
+    signal.throwIfAborted();
     const { request, agent } = url.startsWith("https:") ? SECURE : PLAIN;
-    const sent = request(url, { ...init, agent }, (response) => {
+    const sent = request(url, { method, headers, agent }, (response) => {
       const status = response.statusCode ?? 0;
+      let text = "";
       // Read the body at once, so that the connection is reused even if the caller ignores it.
-      text(response).then(
-        (read) => resolve({ ok: status >= 200 && status < 300, status, text: async () => read }),
-        reject,
-      );
+      response.setEncoding("utf8").on("data", (chunk: string) => (text += chunk));
+      response.on("end", () => resolve({ ok: status >= 200 && status < 300, status, text: async () => text }));
+      response.on("error", reject);
     });
+    const abort = (): void => void sent.destroy(signal.reason as Error);
+    signal.addEventListener("abort", abort);
+    sent.on("close", () => signal.removeEventListener("abort", abort));
     sent.on("error", reject).end(body);
   });
 
@@ -34,4 +37,4 @@ export const serviceFetch: Fetch = (url, { body, ...init }) =>
 export const fetchFor =
   (client: Client): Fetch =>
   (url, init) =>
-    serviceFetch(url, { ...init, headers: { ...init.headers, ...headersFor(client) } });
+    serviceFetch(url, { ...init, headers: Object.assign({}, init.headers, headersFor(client)) });

@@ -8,8 +8,14 @@ export class HttpError extends Error {
     readonly status: number,
     readonly code: string,
     message: string,
+    private readonly details: Readonly<Record<string, unknown>> = {},
   ) {
     super(message);
+  }
+
+  /** The JSON body of the response. */
+  get body(): object {
+    return { error: this.code, message: this.message, ...this.details };
   }
 }
 
@@ -39,8 +45,8 @@ export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.
   throw new HttpError(400, "BAD_REQUEST", problems.join("; "));
 }
 
-export function sendHttpError(reply: FastifyReply, { status, code, message }: HttpError): FastifyReply {
-  return reply.status(status).send({ error: code, message });
+export function sendHttpError(reply: FastifyReply, error: HttpError): FastifyReply {
+  return reply.status(error.status).send(error.body);
 }
 
 /** The subset of a logger that is needed to log failed requests. */
@@ -63,9 +69,19 @@ export const rpcUnavailable = (): HttpError =>
   new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
 
 /**
- * Registers the error handler for all routes. An `HttpError` is sent as it is, and a malformed request gets a
- * `BAD_REQUEST` error, as does a deeply nested JSON body. Any other error is logged. It results in a 503 response if
- * the chain could not be read, and in a 500 response otherwise.
+ * Returns the response to an error that a route has thrown. An `HttpError` is sent as it is. Any other error is logged.
+ * It results in a 503 response if the chain could not be read, and in a 500 response otherwise.
+ */
+export function httpErrorOf(error: unknown, log: ErrorLog | undefined): HttpError {
+  if (error instanceof HttpError) return error;
+  log?.error({ error }, "request failed");
+  if (error instanceof RelayerError && error.code === "ENDPOINT_UNAVAILABLE") return rpcUnavailable();
+  return new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details.");
+}
+
+/**
+ * Registers the error handler for all routes (see `httpErrorOf`). A malformed request gets a `BAD_REQUEST` error, as
+ * does a deeply nested JSON body.
  */
 export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void {
   app.addHook("preValidation", ({ body }, _reply, done) => {
@@ -73,18 +89,12 @@ export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void
     done(new HttpError(400, "BAD_REQUEST", `The JSON body is nested more than ${MAX_DEPTH} levels deep.`));
   });
   app.setErrorHandler((error, _request, reply) => {
-    if (error instanceof HttpError) return sendHttpError(reply, error);
     const status = (error as { readonly statusCode?: number }).statusCode;
     if (status !== undefined && status < 500) {
       return sendHttpError(reply, new HttpError(status, "BAD_REQUEST", (error as Error).message));
     }
     // A client that disconnects aborts its response stream, which is not a fault of this process.
-    if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
-    if (error instanceof RelayerError && error.code === "ENDPOINT_UNAVAILABLE")
-      return sendHttpError(reply, rpcUnavailable());
-    return sendHttpError(
-      reply,
-      new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details."),
-    );
+    const hasLeft = reply.raw.destroyed && (error as Error).name === "AbortError";
+    return sendHttpError(reply, httpErrorOf(error, hasLeft ? undefined : log));
   });
 }

@@ -146,6 +146,7 @@ const RECEIPT = z.object({
   leaves: z.array(index),
   error: z.string().optional(),
   message: z.string().optional(),
+  seat: z.object({ token: z.string(), session: z.lazy(() => SESSION) }).optional(),
 });
 /**
  * The sequencer's receipt for a transaction.
@@ -153,6 +154,8 @@ const RECEIPT = z.object({
  * - `status` shows how close the transaction is to finality. See `ReceiptStatus`.
  * - `batch`, `segment` and `position` locate the transaction: its batch, the part of that batch, and its place there.
  * - `leaves` has the indexes of the leaves that the transaction created, such as a new session.
+ * - `seat` comes with the first receipt for opening or joining a session. It has the signer's seat token, which is a
+ *   credential, and the session after the transaction.
  */
 export type Receipt = z.infer<typeof RECEIPT>;
 

@@ -2,13 +2,12 @@ import { BOTS_PATH } from "../../protocol/api/bots";
 import { SIT_MS, START_SECONDS, ticketMessage, type FromLobby, type MatchmakingTicket } from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
-import { parseGame, parseSession, type L2Session } from "../layer2/sequencerApi";
+import { parseGame, parseSession, type L2Session, type Receipt } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
-import { fetcherOf } from "./clientToken";
 import { after } from "./layer1";
-import { requestSeat, type FoundTable } from "./seatToken";
+import type { FoundTable } from "./seatToken";
 import { ServerError, ask, type Server } from "./server";
 import { visitLobby, type LobbyVisit } from "./siteSocket";
 import { waitsOn } from "./tableSettings";
@@ -138,8 +137,9 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
       if (session !== undefined) lobby?.send({ type: "seated", session });
     } else {
       hasBegun = message.type === "begun";
+      const offered = message.type === "begun" ? message.table : undefined;
       // The connection is still in use while the seat is confirmed, so it stays open for the game.
-      if ((await seat.resolve()) !== undefined || hasBegun) end();
+      if ((await seat.resolve(offered)) !== undefined || hasBegun) end();
       else onStage?.("waiting");
     }
   };
@@ -167,7 +167,9 @@ class Seat {
    * several seats at a table.
    */
   private isTaken = false;
-  /** The table, once the sequencer has reported it as running with this player. */
+  /** The seat token and the session that came with the acknowledgement. */
+  private issued: Receipt["seat"];
+  /** The table, once it is known to be running with this player. */
   private found: FoundTable | undefined;
 
   constructor(private readonly seeking: Seeking) {}
@@ -185,7 +187,9 @@ class Seat {
     const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
     const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
-    this.table = (await player.account.openSession(player.balance, { ...settings, startBy, guests, item })).session;
+    const receipt = await player.account.openSession(player.balance, { ...settings, startBy, guests, item });
+    this.table = receipt.session;
+    this.issued = receipt.seat;
     this.isTaken = true;
     this.seeking.onSeat?.(this.table);
     return this.table.index;
@@ -210,7 +214,8 @@ class Seat {
       this.table = found;
       onSeat?.(found);
       try {
-        await player.account.joinSession(found, player.balance, validUntil, item);
+        const receipt = await player.account.joinSession(found, player.balance, validUntil, item);
+        this.issued = receipt.seat;
         this.isTaken = true;
         return index;
       } catch (error) {
@@ -229,20 +234,25 @@ class Seat {
   /**
    * Returns the table if its game has started with this player in it. Otherwise, it leaves the table and returns
    * `undefined`.
+   * @param offered The running session according to the lobby. It saves a request if the table is free.
    * @throws `NOBODY_SAT` if the table did not start and the ticket has a wager, because that wager has been at risk.
    */
-  async resolve(): Promise<FoundTable | undefined> {
-    const { server, player, ticket } = this.seeking;
-    const { table } = this;
+  async resolve(offered?: unknown): Promise<FoundTable | undefined> {
+    const { player, ticket } = this.seeking;
+    const { table, issued } = this;
     if (table === undefined || this.found !== undefined) return this.found;
+    const isSeated = (session: L2Session | undefined): session is L2Session =>
+      session?.index === table.index &&
+      session.opening === table.opening &&
+      session.players.some(({ account }) => account === player.account.index);
+    const reports = [issued?.session, ticket.stake === "0" ? parseSession(offered) : undefined];
+    const running = reports.find((session) => isSeated(session) && session.phase === "running");
     for (const isLast of [false, true]) {
-      // The response with the seat token also shows whether the game has started.
-      const response = await requestSeat(server.origin, fetcherOf(server), player, table).catch(() => undefined);
-      const seat = response?.seat;
-      const found = seat?.session ?? (await this.read(table));
-      if (!found?.players.some(({ account }) => account === player.account.index)) break;
-      if (found.phase === "running") {
-        this.found = { index: found.index, opening: found.opening, ...(seat && { seat }) };
+      const session = running ?? (await this.read(table));
+      if (!isSeated(session)) break;
+      if (session.phase === "running") {
+        const seat = issued && { key: player.key, token: issued.token, session };
+        this.found = { index: table.index, opening: table.opening, ...(seat && { seat }) };
         return this.found;
       }
       // The sequencer rejects this if the last player has just joined.
@@ -251,6 +261,7 @@ class Seat {
     // The wager's refund is only reported by the sequencer and not verified, so do not risk another one.
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
+    this.issued = undefined;
     return (this.table = undefined);
   }
 

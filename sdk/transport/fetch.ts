@@ -33,11 +33,18 @@ export async function request(
 ): Promise<FetchResponse> {
   const type = typeof body === "string" ? "application/json" : "application/x-www-form-urlencoded";
   const headers: Record<string, string> = body === undefined ? {} : { "content-type": type };
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const response = await fetcher(url, { method, headers, signal, ...(body !== undefined && { body: `${body}` }) });
-  const text = await response.text();
-  if (GATEWAY_ERRORS.includes(response.status)) throw new Error(`a proxy returned HTTP ${response.status}: ${text}`);
-  return { status: response.status, text };
+  const timeout = new AbortController();
+  const { signal } = timeout;
+  // Unlike `AbortSignal.timeout`, this timer ends with the request, so a finished request causes no further work.
+  const timer = setTimeout(() => timeout.abort(new DOMException("The request timed out.", "TimeoutError")), TIMEOUT_MS);
+  try {
+    const response = await fetcher(url, { method, headers, signal, ...(body !== undefined && { body: `${body}` }) });
+    const text = await response.text();
+    if (GATEWAY_ERRORS.includes(response.status)) throw new Error(`a proxy returned HTTP ${response.status}: ${text}`);
+    return { status: response.status, text };
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 /** Returns the first 200 characters of a response body, for use in error messages. */

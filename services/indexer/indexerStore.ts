@@ -183,10 +183,9 @@ export class IndexerStore {
 
   async insert<Table extends keyof Rows>(table: Table, rows: readonly Rows[Table][]): Promise<void> {
     for (const some of chunksOf<readonly Parameter[]>(rows, ROWS_AT_ONCE)) {
-      await this.query(
-        `insert into indexer_${table} values ${some.map(marks).join()} ${REPLACES[table] ?? ""}`,
-        some.flat(),
-      );
+      const values = `,${marks(some[0] ?? [])}`.repeat(some.length).slice(1);
+      const parameters = ([] as Parameter[]).concat(...some);
+      await this.query(`insert into indexer_${table} values ${values} ${REPLACES[table] ?? ""}`, parameters);
     }
   }
 

@@ -16,6 +16,8 @@ export interface Service {
   readonly server: (site: SiteConfig) => Listening | undefined;
   /** The route that responds with 200 while the service is working, and otherwise reports `reasons`. */
   readonly ready: "/ready" | "/health";
+  /** Set for a service that executes whole batches. It gets a lower priority, so that moves do not wait for that. */
+  readonly isBackground?: true;
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
 }
 
@@ -39,6 +41,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
       "open accounts for new players, fill fast withdrawals, and force transactions that the sequencer omits",
     server: ({ sponsor }) => sponsor.relayer.api,
     ready: "/ready",
+    isBackground: true,
     async start(site, log, signal) {
       const games = await listedGames(site, signal);
       const bots = loadRoster(site.bots);
@@ -58,6 +61,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "index the chains and layer 2, and serve the explorer's API",
     server: ({ indexer }) => indexer,
     ready: "/ready",
+    isBackground: true,
     async start({ indexer, bots }, log) {
       const { startIndexer } = await import("../indexer/startIndexer");
       return startIndexer({ ...indexer, bots: loadRoster(bots) }, log, systemClock);

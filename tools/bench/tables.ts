@@ -2,16 +2,19 @@ import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { buildSync } from "esbuild";
 import { Wallet, parseEther } from "ethers";
 import { buildArtifacts } from "../../deploy/contracts";
 import { ACCOUNTS } from "../../devnet/network";
 import { until } from "../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { lowerPriority } from "../../runtime/lowerPriority";
 import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";
+import { NATIVE_PACKAGES } from "../build/nativePackages";
 import { busyMillis, cpuMillisOf } from "./processTree";
 import { record } from "./record";
 import { GAME_TRANSACTIONS } from "./tables/game";
@@ -27,7 +30,11 @@ const DIRECTORY = resolve(__dirname, "../../.data/bench-tables");
 const BATCH_AGE_MS = 15_000;
 /** The time from posting a batch until the site's services have executed it. */
 const EXECUTED_MS = 6_000;
-const IDLE_MS = 5_000;
+/** The idle CPU time is that of the quietest of several samples, so that no late work is subtracted as idle time. */
+const IDLE = { samples: 3, ms: 3_000 };
+
+/** A pause for garbage collection in the players' process would count as latency, so it gets a large heap. */
+const PLAYERS_FLAGS = ["--min-semi-space-size=32", "--max-semi-space-size=32", "--initial-old-space-size=1024"];
 
 /** The elapsed time of a phase and the CPU time that it used, in milliseconds. */
 interface Usage {
@@ -73,6 +80,13 @@ class Benchmark {
     };
   }
 
+  async idle(): Promise<Usage> {
+    const samples: Usage[] = [];
+    while (samples.length < IDLE.samples) samples.push(await this.measure(() => delay(IDLE.ms)));
+    const siteMillis = ({ services }: Usage): number => sum(Object.values(services));
+    return samples.reduce((quietest, sample) => (siteMillis(sample) < siteMillis(quietest) ? sample : quietest));
+  }
+
   /** Waits until all acknowledged transactions are posted. */
   async posted(): Promise<void> {
     const api = new SequencerApi(this.local.site.sequencer, fetch);
@@ -111,8 +125,11 @@ function costOf(phase: Usage, idle: Usage, units: number): Record<string, number
   return Object.fromEntries(costs);
 }
 
-async function measureSite(benchmark: Benchmark, api: SequencerApi) {
+async function measureSite(benchmark: Benchmark, api: SequencerApi, funded: Promise<void>) {
   const signUps = await benchmark.run("signUp");
+  // The speed of a shared machine drifts, so the yardstick is measured both before and after the site.
+  const before = await measureYardstick(DIRECTORY);
+  await funded;
   await benchmark.run("prepare");
   // The open batch has the last transactions of the setup, and is followed by the batches of the games.
   const setup = await api.info();
@@ -122,11 +139,10 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi) {
   await benchmark.posted();
   await delay(EXECUTED_MS);
   const postingGas = await benchmark.postingGas(setup.sealed);
+  const idle = await benchmark.idle();
   const moves = await benchmark.run("playOnlyMoves");
-  await benchmark.run("leave");
-  await benchmark.posted();
-  await delay(EXECUTED_MS);
-  const idle = await benchmark.measure(() => delay(IDLE_MS));
+  const after = await measureYardstick(DIRECTORY);
+  const yardstick: CpuCost = { game: (before.game + after.game) / 2, move: (before.move + after.move) / 2 };
 
   const perGame = costOf(games, idle, games.result.games);
   const perMove = costOf(moves, idle, moves.result);
@@ -145,18 +161,31 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi) {
     signUpCpuMs: rounded(sum(Object.values(costOf(signUps, idle, signUps.result)))),
     postingGasPerGame: Math.round((GAME_TRANSACTIONS * postingGas) / transactions),
   };
-  return { cost, figures };
+  return { cost, yardstick, figures };
 }
 
-/** Deposits funds for a new owner, and returns its private key. */
-async function createFunder({ network: { home } }: Playground, api: SequencerApi): Promise<string> {
+/** Deposits funds for an owner, and waits until they have arrived on layer 2. */
+async function fund({ network: { home } }: Playground, api: SequencerApi, address: string): Promise<void> {
   const { rollup, vault } = home.deployment.rollup!;
   const venue = { chainId: BigInt(home.node.chainId), rollup: `${rollup.target}`, vault: `${vault.target}` };
-  const { address, privateKey } = Wallet.createRandom();
   const client = new RollupClient(venue, home.provider);
   await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, parseEther("1"), address);
   await until("the deposit", async () => (await api.accountsOf(address)).length > 0);
-  return privateKey;
+}
+
+/** Bundles the players' program, which then needs far less CPU time than under `tsx`. Returns the script's path. */
+function bundlePlayers(): string {
+  const outfile = resolve(__dirname, "../../dist/bench/players.js");
+  const entryPoints = [resolve(__dirname, "tables/players.ts")];
+  buildSync({
+    entryPoints,
+    outfile,
+    bundle: true,
+    platform: "node",
+    external: [...NATIVE_PACKAGES],
+    logLevel: "error",
+  });
+  return outfile;
 }
 
 async function runSite(tables: number, sdkTables: number) {
@@ -164,23 +193,26 @@ async function runSite(tables: number, sdkTables: number) {
     useAnvil: true,
     directory: DIRECTORY,
     apps: [],
+    // Validators run on other machines, and fast tables do not wait for them.
+    hasRelayers: false,
     // Each player has one WebSocket at the web server, and the lobby keeps a tenth of its limit free.
     settings: { sequencer: { batch: { ageMs: BATCH_AGE_MS } }, web: { sockets: 3 * tables + 100 } },
     onProgress: console.log,
     artifacts: async () => buildArtifacts(),
   });
   try {
-    // Validators run on other machines, and fast tables do not wait for them.
-    await Promise.all(local.network.relayers.map((relayer) => relayer.stop()));
     const { url, sequencer, config } = local.site;
     const api = new SequencerApi(sequencer, fetch);
     const { tokenSecretFile } = loadSiteConfig(config);
-    const funderKey = await createFunder(local, api);
+    const { address, privateKey: funderKey } = Wallet.createRandom();
+    const funded = fund(local, api, address);
     const options: PlayersOptions = { url, sequencer, tables, sdkTables, tokenSecretFile, funderKey };
-    const players = fork(resolve(__dirname, "tables/players.ts"), [JSON.stringify(options)]);
+    const players = fork(bundlePlayers(), [JSON.stringify(options)], { execArgv: PLAYERS_FLAGS });
     const failed = once(players, "exit").then(() => Promise.reject(new Error("the players' process has failed")));
+    // The chain runs in its node and in this process. It stands for other machines, so moves do not wait for it.
+    for (const pid of [local.network.home.node.pid, process.pid]) lowerPriority(pid);
     const benchmark = new Benchmark(local, players, await local.site.pids());
-    return await Promise.race([measureSite(benchmark, api), failed]).finally(() => players.kill());
+    return await Promise.race([measureSite(benchmark, api, funded), failed]).finally(() => players.kill());
   } finally {
     await local.stop();
   }
@@ -190,8 +222,7 @@ async function main(): Promise<void> {
   const { options } = readArguments(DEFAULTS);
   const { tables } = options;
   await useFastKeccak();
-  const { cost, figures } = await runSite(tables, Math.min(tables, options["sdk-tables"]));
-  const yardstick = await measureYardstick(DIRECTORY);
+  const { cost, yardstick, figures } = await runSite(tables, Math.min(tables, options["sdk-tables"]));
   const results = {
     tables,
     gameCpuRatio: rounded(cost.game / yardstick.game),

@@ -1,14 +1,14 @@
 import { createHmac, randomBytes } from "node:crypto";
 import * as http from "node:http";
 import * as https from "node:https";
-import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { SEAT_SUBJECT } from "../../../protocol/api/tokens";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { readResponseText } from "../../../runtime/http/httpRequest";
 import type { Tokens } from "../../../runtime/http/tokens";
 
-const PATH = "/rollup/ping";
+/** The route that the probe requests. The thread that executes transactions must serve it. */
+export const PING_PATH = "/rollup/ping";
 /** Lifetime of a probe's seat token. It allows for a reverse proxy whose clock is ahead. */
 const TOKEN_SECONDS = 300;
 const MAX_RESPONSE_BYTES = 1_024;
@@ -20,16 +20,14 @@ export const newProbeKey = (): string => randomBytes(32).toString("hex");
 
 const responseTo = (nonce: string, key: string) => ({ proof: createHmac("sha256", key).update(nonce).digest("hex") });
 
-/** Adds the route that the probe requests. Register it in the thread that executes transactions. */
-export function pingRoute(api: FastifyInstance, key: string): void {
-  api.get(PATH, async (request) => responseTo(parseRequest(query, request.query).nonce, key));
-}
+/** Returns the response to a request for `PING_PATH` with the given query parameters. */
+export const pingResponse = (given: unknown, key: string): object => responseTo(parseRequest(query, given).nonce, key);
 
 /** Where a probe is sent, and how its response is recognized. */
 export interface PingTarget {
   /** The origin at which players reach the sequencer. */
   readonly origin: string;
-  /** The key that was passed to `pingRoute`. */
+  /** The key that was passed to `pingResponse`. */
   readonly key: string;
   /** The site's tokens. A sequencer without them has no seat lane and no web server. */
   readonly tokens: Pick<Tokens, "issue"> | undefined;
@@ -49,7 +47,7 @@ export async function ping({ origin, key, tokens }: PingTarget, signal: AbortSig
   const agent = new (origin.startsWith("https:") ? https : http).Agent({ keepAlive: true, autoSelectFamily: true });
   const pingWith = async (name: string, headers: object): Promise<void> => {
     const nonce = randomBytes(16).toString("hex");
-    const text = await get(name, new URL(`${PATH}?nonce=${nonce}`, origin), { agent, signal }, headers);
+    const text = await get(name, new URL(`${PING_PATH}?nonce=${nonce}`, origin), { agent, signal }, headers);
     if (text !== JSON.stringify(responseTo(nonce, key))) throw new Error("the response is not from this sequencer");
   };
   try {

@@ -1,4 +1,3 @@
-import type { FastifyInstance } from "fastify";
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import { insist, repeat } from "../../../runtime/async/loop";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
@@ -8,6 +7,7 @@ import type { Layer2Store } from "../layer2Store";
 import { RelayerError } from "../../../runtime/errors";
 import type { Tokens } from "../../../runtime/http/tokens";
 import { addRollupRoutes } from "./api/layer2Routes";
+import type { Router } from "./api/router";
 import { SubmissionRate } from "./api/submissionRate";
 import { Layer2Socket, type SendText } from "./api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
@@ -52,8 +52,8 @@ export interface SequencerRunDeps {
 
 export interface RunningSequencer {
   readonly sequencer: Sequencer;
-  /** Registers the sequencer's routes. Call this before the API starts listening. */
-  routes(app: FastifyInstance): void;
+  /** Registers the sequencer's routes. */
+  routes(router: Router): void;
   /** Creates the message handler for a `SocketServer`, given that server's `send` function. */
   sockets(send: SendText): SocketHandler;
   /** Runs the sequencer until `signal` aborts. Rejects on an error that requires operator action. */
@@ -98,9 +98,9 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const seats = deps.tokens && { tokens: deps.tokens, clock };
   return {
     sequencer,
-    routes: (app) =>
+    routes: (router) =>
       addRollupRoutes(
-        app,
+        router,
         { chainId, rollup, mode: config.mode, fastStakes: config.fastStakes, sequencer, archive, seats },
         rate,
       ),

@@ -1,5 +1,5 @@
 import type { KnownSigners } from "./knownSigners";
-import type { SignatureRecovery } from "./signatureBatch";
+import type { SignatureItem, SignatureRecovery } from "./signatureBatch";
 
 /**
  * Lets the follower reuse the signers that the sequencer in the same process has just recovered, which halves the
@@ -10,13 +10,14 @@ export function sharedRecovery(
   follower: SignatureRecovery,
   memory: KnownSigners,
 ): { readonly ofSequencer: SignatureRecovery; readonly ofFollower: SignatureRecovery } {
+  // Copy each signature. It is a view into its request's buffer, which would otherwise stay in memory.
+  const copy = ({ digest, signature }: SignatureItem) => ({ digest, signature: new Uint8Array(signature) });
   return {
     ofSequencer: {
+      remember: (item, address) => memory.learn([copy(item)], [address]),
       recover: async (items) => {
         const addresses = await sequencer.recover(items);
-        // Copy each signature. It is a view into its request's buffer, which would otherwise stay in memory.
-        const copies = items.map(({ digest, signature }) => ({ digest, signature: new Uint8Array(signature) }));
-        memory.learn(copies, addresses);
+        memory.learn(items.map(copy), addresses);
         return addresses;
       },
     },

@@ -10,6 +10,8 @@ export interface SignatureItem {
 export interface SignatureRecovery {
   /** Returns the signers in the order of `items`; undefined for a malformed or high-s signature. */
   recover(items: readonly SignatureItem[]): Promise<readonly (Uint8Array | undefined)[]>;
+  /** Takes note of a signer that the caller has recovered itself, for whoever needs the same one later. */
+  remember?(item: SignatureItem, address: Uint8Array | undefined): void;
 }
 
 const DIGEST_BYTES = 32;

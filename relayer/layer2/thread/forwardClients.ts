@@ -5,9 +5,10 @@ import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer, type SocketLane } from "../../../runtime/http/socketServer";
 import type { Clock } from "../../../runtime/ports";
 import { SOCKET } from "../sequencer/api/requestMessages";
+import type { ForwardedRequest, ForwardedResponse } from "../sequencer/api/router";
 import { MAX_SEAT_BYTES, seatOf } from "../sequencer/api/seatLane";
 import { isSeat } from "../sequencer/quotas/source";
-import { forwardRequests, type ForwardedRequest, type ForwardedResponse } from "./forwardRequests";
+import { forwardRequests } from "./forwardRequests";
 import type { Layer2Thread } from "./layer2Thread";
 import { PublicQueue } from "./publicQueue";
 
@@ -24,7 +25,6 @@ const MAX_SEAT_IDLE_MS = 120_000;
 
 const SEAT_RATE_LIMITED: ForwardedResponse = {
   status: 429,
-  contentType: "application/json",
   body: JSON.stringify({ error: "RATE_LIMITED", message: "This seat has sent too many requests. Try again shortly." }),
 };
 
@@ -40,7 +40,8 @@ export function forwardClients(
 ): SocketServer {
   const queue = new PublicQueue(() => thread.ask("catchUp"));
   const seatRate = new RateLimit(SEAT_PER_SECOND, SEAT_BURST, clock);
-  const ask = async (request: ForwardedRequest, sender: Client): Promise<ForwardedResponse> => {
+  const ask = async (request: ForwardedRequest): Promise<ForwardedResponse> => {
+    const { sender } = request;
     const send = (): Promise<ForwardedResponse> => thread.ask("request", request);
     if (!isSeat(sender.id)) return queue.pass(sender, request.body?.length ?? 0, send);
     const response = seatRate.allows(sender.id) ? await send() : SEAT_RATE_LIMITED;

@@ -4,6 +4,7 @@ import type { Client } from "../../../runtime/http/client";
 import { ClientCounter } from "../../../runtime/http/clientLimits";
 import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
+import type { ForwardedRequest, ForwardedResponse } from "../sequencer/api/router";
 import { enableCors } from "../sequencer/api/cors";
 import { MAX_SEAT_BYTES, restrictSeats, senderOf } from "../sequencer/api/seatLane";
 import { isSeat } from "../sequencer/quotas/source";
@@ -15,36 +16,18 @@ const MAX_WAITING = 32_768;
 const CLIENT_CAPACITY = { perClient: 1_024, perAddress: 4_096 };
 const SEAT_CAPACITY = { perClient: 8, perAddress: Infinity };
 
-/** A client's HTTP request with its complete body. `Content-Type` is the only header that is forwarded. */
-export interface ForwardedRequest {
-  readonly method: "GET" | "HEAD" | "POST" | "OPTIONS";
-  readonly url: string;
-  /** The client's IP address, as reported by the trusted proxies. */
-  readonly ip: string;
-  /** The verified client token or seat token, if the request has one. */
-  readonly token: string | undefined;
-  readonly contentType: string | undefined;
-  readonly body: Uint8Array | undefined;
-}
-
-export interface ForwardedResponse {
-  readonly status: number;
-  readonly contentType: string | undefined;
-  readonly body: string;
-}
-
 /**
  * Adds routes that forward all sequencer requests to the L2 thread as messages.
  * @param ask Sends a request to the thread. Rejects if the thread has exited.
  */
 export function forwardRequests(
   api: FastifyInstance,
-  ask: (request: ForwardedRequest, sender: Client) => Promise<ForwardedResponse>,
+  ask: (request: ForwardedRequest) => Promise<ForwardedResponse>,
 ): void {
   const [clients, seats] = [new ClientCounter(CLIENT_CAPACITY), new ClientCounter(SEAT_CAPACITY)];
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const sender = senderOf(request);
-    const [{ ip, token }, url] = [sender, withoutToken(request.url)];
+    const url = withoutToken(request.url);
     // Copy the body. A small Buffer is a slice of a shared pool, and a message would clone the whole pool.
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
@@ -52,11 +35,10 @@ export function forwardRequests(
     if (isSeat(sender.id) && bytes > MAX_SEAT_BYTES)
       throw new HttpError(413, "OVERSIZED", `A request with a seat token can have at most ${MAX_SEAT_BYTES} bytes.`);
     const done = countWaiting(isSeat(sender.id) ? seats : clients, sender, 1 + Math.floor(bytes / UNIT_BYTES));
-    const response = await ask({ method, url, ip, token, contentType: request.headers["content-type"], body }, sender)
+    const response = await ask({ method, url, sender, contentType: request.headers["content-type"], body })
       .catch(restarting)
       .finally(done);
-    if (response.contentType !== undefined) reply.type(response.contentType);
-    return reply.status(response.status).send(response.body);
+    return reply.status(response.status).type("application/json; charset=utf-8").send(response.body);
   };
   enableCors(api);
   restrictSeats(api);

@@ -1,10 +1,11 @@
 import type { Worker } from "node:worker_threads";
 import { within } from "../../../runtime/async/abort";
 import { repeat } from "../../../runtime/async/loop";
+import { pacer } from "../../../runtime/async/pacer";
 import { startWorker } from "../../../runtime/threads/startWorker";
 import { ThreadEnded, ThreadLink } from "../../../runtime/threads/threadLink";
 import type { Context } from "../../role/role";
-import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
+import { BATCHED, type Layer2Settings, type MainCalls, type ThreadCalls } from "./threadCalls";
 
 /** Delay before a thread that has exited is replaced. */
 const PAUSE_MS = 500;
@@ -14,6 +15,11 @@ const CLOSE_MS = 14_000;
 const EXIT_MS = 3_000;
 /** Size of V8's young generation heap. Execution allocates many objects that live for only one segment. */
 const YOUNG_GENERATION_MB = 96;
+/**
+ * How often the thread is woken for requests and moves. On a busy site, those that arrive within one interval share
+ * their messages and their flush of the log, which saves much CPU time. On a quiet site, none of them waits.
+ */
+const BATCHES = { intervalMs: 20, burst: 25 };
 
 type Link = Pick<ThreadLink<ThreadCalls>, "ask" | "tell">;
 
@@ -60,7 +66,8 @@ export class Layer2Thread {
       workerData: this.settings,
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
-    const link = new ThreadLink<ThreadCalls>(worker, this.calls);
+    const delayMs = pacer(BATCHES, this.context.clock);
+    const link = new ThreadLink<ThreadCalls>(worker, this.calls, { names: BATCHED, delayMs });
     let failure: unknown;
     worker.on("error", (error) => (failure = error));
     const exited = new Promise<number>((resolve) => worker.once("exit", resolve));

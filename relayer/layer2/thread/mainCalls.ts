@@ -15,6 +15,7 @@ export function mainCalls(
   { chainId, address }: RollupConfig,
 ): Omit<MainCalls, "checkpoint" | "sendToSockets"> {
   const { config, log, metrics, clock, store, signers, readers, txManagers } = context;
+  const observeSequencer = sequencerObserver({ log, metrics, clock });
   return {
     ...bound(readers.get(chainId) as Reader, READS),
     ...bound(store.rollup, ROLLUP_RECORDS),
@@ -27,7 +28,8 @@ export function mainCalls(
       return signer && store.rollup.sign({ chainId, rollup: address }, certificate, signer, signal);
     },
     rollupEvent: withError(rollupObserver({ log, metrics, clock, chainId })),
-    sequencerEvent: withError(sequencerObserver({ log, metrics, clock })),
+    sequencerEvent: withError(observeSequencer),
+    acceptedEvent: observeSequencer,
     endpointEvent: endpointObserver(chainOf(config, chainId), context),
     logError: (error, message) => log.error({ error: unpackError(error) }, message),
   };

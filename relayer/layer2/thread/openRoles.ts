@@ -65,7 +65,7 @@ export async function openRoles(
   });
   let sequencer: ServedSequencer | undefined;
   if (config.sequencer !== undefined && txManager !== undefined) {
-    // Imported lazily, because only a sequencer needs this module and its HTTP server.
+    // Imported lazily, because only a sequencer needs this module.
     const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };

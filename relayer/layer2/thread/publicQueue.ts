@@ -11,7 +11,7 @@ interface Job {
 
 /**
  * Holds messages from outside the seat lane in the main thread, and passes them to the L2 thread in small rounds. The
- * next round starts when the thread has read the previous one, so a seat's message is never behind more than one round.
+ * next round starts when the previous one is full and the thread has read it, so a seat's message is never behind more than one round.
  * IP addresses take turns, and so do the clients at each address.
  *
  * A round does not wait for responses. Otherwise a few slow requests, such as transactions in a full mempool, would
@@ -19,7 +19,8 @@ interface Job {
  */
 export class PublicQueue {
   private readonly addresses = new Map<string, Map<string, Job[]>>();
-  private isRunning = false;
+  /** The bytes that the current round still has room for. */
+  private left = ROUND_BYTES;
 
   /** @param caughtUp Resolves when the thread has read all earlier messages. Rejects if the thread has ended. */
   constructor(private readonly caughtUp: () => Promise<void>) {}
@@ -31,21 +32,22 @@ export class PublicQueue {
       const jobs = clients.get(id) ?? [];
       jobs.push({ bytes, start: () => resolve(send()) });
       this.addresses.set(address, clients.set(id, jobs));
-      if (!this.isRunning) void this.run();
+      if (this.left > 0) this.fillRound();
     });
   }
 
-  private async run(): Promise<void> {
-    this.isRunning = true;
-    while (this.addresses.size > 0) {
-      for (let left = ROUND_BYTES; left > 0 && this.addresses.size > 0;) {
-        const job = this.next();
-        left -= MESSAGE_BYTES + job.bytes;
-        job.start();
-      }
-      await this.caughtUp().catch(() => undefined);
+  private fillRound(): void {
+    while (this.left > 0 && this.addresses.size > 0) {
+      const job = this.next();
+      this.left -= MESSAGE_BYTES + job.bytes;
+      job.start();
     }
-    this.isRunning = false;
+    if (this.left > 0) return;
+    const startNext = (): void => {
+      this.left = ROUND_BYTES;
+      this.fillRound();
+    };
+    this.caughtUp().then(startNext, startNext);
   }
 
   /** Removes the first job, and moves its client and its address to the back of their rotations. */

@@ -11,7 +11,7 @@ import type { SendText } from "../sequencer/api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
 import type { Outage } from "../sequencer/intake/outages";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
-import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
+import type { ForwardedRequest, ForwardedResponse } from "../sequencer/api/router";
 import type { TxManagerCalls } from "./remoteTxManager";
 
 /** The chain reader functions that are executed in the main thread, because it tracks which blocks are finalized. */
@@ -27,6 +27,9 @@ export const READS = [
   "callAt",
   "codeAt",
 ] as const;
+
+/** The functions that are called for every request or move. See `Batching`. */
+export const BATCHED = ["request", "socketMessage", "socketClosed", "sendToSockets", "acceptedEvent"] as const;
 
 /** Settings passed to the L2 thread. They contain no private keys. */
 export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "peers"> {
@@ -49,6 +52,8 @@ export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> 
     readonly signCertificate: (signer: string, certificate: Certificate, signal: AbortSignal) => Promise<unknown>;
     readonly rollupEvent: (event: FollowerEvent, error?: PackedError) => void;
     readonly sequencerEvent: (event: SequencerEvent, error?: PackedError) => void;
+    /** Like `sequencerEvent`, for the one event that follows every flush of the log. */
+    readonly acceptedEvent: (event: SequencerEvent) => void;
     readonly endpointEvent: (event: EndpointEvent) => void;
     readonly checkpoint: Checkpoints["checkpoint"];
     readonly sendToSockets: SendText;

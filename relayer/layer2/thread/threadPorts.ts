@@ -55,7 +55,8 @@ export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settin
     })),
     txManager: sender === undefined ? undefined : new RemoteTxManager(sender, link),
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
-    emitSequencer: (event) => link.tell("sequencerEvent", ...apart(event)),
+    emitSequencer: (event) =>
+      event.kind === "accepted" ? link.tell("acceptedEvent", event) : link.tell("sequencerEvent", ...apart(event)),
     checkpoints: { ...remote(link, ["checkpoint"]), close: async () => {} },
     sendToSockets: (clients, text) => link.tell("sendToSockets", clients, text),
     log: { error: ({ error }, message) => link.tell("logError", packError(error), message) },

@@ -5,7 +5,7 @@ import { ThreadLink } from "../../../runtime/threads/threadLink";
 import { PeerList } from "../../role/peerList";
 import { openRoles, type OpenRoles } from "./openRoles";
 import type { ServedSequencer } from "./serveSequencer";
-import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
+import { BATCHED, type Layer2Settings, type MainCalls, type ThreadCalls } from "./threadCalls";
 import { threadPorts } from "./threadPorts";
 
 // Entry point of the L2 worker thread, which `Layer2Thread` starts.
@@ -33,4 +33,4 @@ const calls: ThreadCalls = {
   socketMessage: (client, source, text) => sequencer().sockets.received(client, source, text),
   socketClosed: (client) => sequencer().sockets.closed(client),
 };
-const link = new ThreadLink<MainCalls>(parentPort as MessagePort, calls);
+const link = new ThreadLink<MainCalls>(parentPort as MessagePort, calls, { names: BATCHED });

@@ -117,10 +117,12 @@ async function send(
         last.set(chain, { after, rows: await eventsAfter(store, chain, after, EVENTS_AT_ONCE) });
       const rows = last.get(chain)?.rows ?? [];
       isBehind ||= rows.length === EVENTS_AT_ONCE;
+      let lines = "";
       for (const { key, body } of rows) {
         keys[at] = key;
-        write(`id: ${keys.join(".")}\ndata: ${body}\n\n`);
+        lines += `id: ${keys.join(".")}\ndata: ${body}\n\n`;
       }
+      if (lines !== "") write(lines);
     }
     if (clock.monotonic() - listener.wroteAt >= HEARTBEAT_MS) write(":\n\n");
     await slices.next();

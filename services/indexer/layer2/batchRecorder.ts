@@ -1,4 +1,4 @@
-import { concat, hexlify, keccak256, toBeHex } from "ethers";
+import { concat, getBytes, toBeHex } from "ethers";
 import { bytesToHex } from "../../../protocol/hex";
 import type { IndexedLeaf } from "../../../protocol/api/indexerApi";
 import { DATA_MODE } from "../../../protocol/layer2/batch";
@@ -6,9 +6,10 @@ import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
-import { encodeTransaction, type TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
+import { encodeSigned, type TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import { RelayerError } from "../../../runtime/errors";
 import type { Clock } from "../../../runtime/ports";
+import { toJson } from "../../../runtime/json";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
 import type { ExecutedBatch } from "../../../relayer/layer2/follower/follower";
@@ -83,12 +84,12 @@ export async function recordBatch(
     changes.set("head", ONLY, hash);
   }
   changes.set("execution", hash, {
-    ...{
-      poster: bytesToHex(batch.poster),
-      root: bytesToHex(batch.state.root),
-      inBlobs: batch.mode === DATA_MODE.Blobs,
-    },
-    ...{ segments: batch.segments, transactions, invalidSegment },
+    poster: bytesToHex(batch.poster),
+    root: bytesToHex(batch.state.root),
+    inBlobs: batch.mode === DATA_MODE.Blobs,
+    segments: batch.segments,
+    transactions,
+    invalidSegment,
   });
   const posted = await postedData(deps, ready);
   const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
@@ -163,23 +164,26 @@ async function execute(
     const { name, args, subjects } = describeStep(replay, step);
     const position = history.count;
     // A signed transaction uses its receipt's hash. An L1 queue entry has none, so its position identifies it.
-    const parts =
-      "signed" in step
-        ? [encodeTransaction(step.signed.transaction), step.signed.signature ?? "0x"]
-        : [hash, toBeHex(position, 4)];
-    const place = {
-      key: eventKey(time, LAYER2_POSITION, block, position),
+    const identity = "signed" in step ? encodeSigned(step.signed) : getBytes(concat([hash, toBeHex(position, 4)]));
+    const transaction = toJson(crypto.keccak256(identity));
+    const key = eventKey(time, LAYER2_POSITION, block, position);
+    const result = resultOf(replay, name, args, shares);
+    if (result !== undefined) {
+      endings.push({ time, key, ...result });
+      args.finished = { table: result.table, state: result.state };
+    }
+    const event = {
+      key,
       chainId: LAYER2,
       block,
       time,
-      transaction: keccak256(concat(parts)),
+      transaction,
+      contract: "Layer2",
+      emitter: view.address,
+      name,
+      args,
     };
-    const result = resultOf(replay, name, args, shares);
-    if (result !== undefined) {
-      endings.push({ ...result, time, key: place.key });
-      args.finished = { table: result.table, state: result.state };
-    }
-    history.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+    history.add(event, [...subjects, `batch:${hash}`]);
     if (args.sitter !== undefined)
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
@@ -207,7 +211,7 @@ function recordLeaves(changes: Changes, replay: BatchReplay, block: number): voi
     const leaf = replay.peek(index);
     recordCollection(changes, index, leaf);
     const owner = ownerOf(replay, leaf);
-    const content = { fields: fieldsOf(leaf ?? {}), bytes: leaf === undefined ? "0x" : hexlify(encodeLeaf(leaf)) };
+    const content = { fields: fieldsOf(leaf ?? {}), bytes: leaf === undefined ? "0x" : toJson(encodeLeaf(leaf)) };
     const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, ...content };
     changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
   }

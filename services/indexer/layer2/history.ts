@@ -43,17 +43,31 @@ interface PageRow {
   readonly body: Uint8Array;
 }
 
-function termOf(filter: HistoryFilter): bigint {
-  return hash("sha256", JSON.stringify([filter.subject, filter.name, filter.hash]), "buffer").readBigInt64BE();
-}
+const filterText = (subject?: string, name?: string, transaction?: string): string =>
+  JSON.stringify([subject, name, transaction]);
 
-function termsOf(lines: readonly Line[]): Set<bigint> {
-  const filters = lines.flatMap(({ name, subjects, ...line }): HistoryFilter[] => [
-    { name },
-    { hash: line.hash },
-    ...subjects.flatMap((subject) => [{ subject }, { subject, name }]),
-  ]);
-  return new Set([{}, ...filters].map(termOf));
+const termOfText = (text: string): bigint => BigInt.asIntN(64, BigInt(`0x${hash("sha256", text).slice(0, 16)}`));
+
+const termOf = (filter: HistoryFilter): bigint => termOfText(filterText(filter.subject, filter.name, filter.hash));
+
+/** @param known The terms that were computed before, by the text of their filters. It receives the new ones. */
+function termsOf(lines: readonly Line[], known = new Map<string, bigint>()): Set<bigint> {
+  const terms = new Set<bigint>();
+  const add = (text: string): void => {
+    const term = known.get(text) ?? termOfText(text);
+    known.set(text, term);
+    terms.add(term);
+  };
+  add(filterText());
+  for (const line of lines) {
+    add(filterText(undefined, line.name));
+    terms.add(termOf({ hash: line.hash }));
+    for (const subject of line.subjects) {
+      add(filterText(subject));
+      add(filterText(subject, line.name));
+    }
+  }
+  return terms;
 }
 
 const matches = (line: Line, filter: HistoryFilter): boolean =>
@@ -82,6 +96,7 @@ export class HistoryWriter {
   /** Number of events added so far, which is also the position of the next one in the batch. */
   count = 0;
   private lines: Line[] = [];
+  private readonly terms = new Map<string, bigint>();
 
   constructor(
     private readonly changes: Changes,
@@ -100,7 +115,7 @@ export class HistoryWriter {
     if (first === undefined) return;
     const id = this.batchNumber * PAGES_PER_BATCH + Math.floor((this.count - 1) / EVENTS_PER_PAGE);
     this.changes.rows.pages.push([id, first.key, encodePage(lines)]);
-    for (const term of termsOf(lines)) this.changes.rows.terms.push([term, id]);
+    for (const term of termsOf(lines, this.terms)) this.changes.rows.terms.push([term, id]);
   }
 }
 

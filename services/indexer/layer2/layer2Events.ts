@@ -1,5 +1,5 @@
 import { keccak256 } from "ethers";
-import { bytesToHex, wordToHex } from "../../../protocol/hex";
+import { wordToHex } from "../../../protocol/hex";
 import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { tableName } from "../../../protocol/layer2/tableName";
@@ -7,7 +7,7 @@ import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
-import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+import { toJson } from "../../../runtime/json";
 import type { Sale } from "./gameStats";
 import type { Ending } from "./results";
 
@@ -16,12 +16,17 @@ const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, 
 /** Returns the address that owns a leaf, or undefined for game, market and session leaves. */
 export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | undefined {
   if (leaf === undefined) return undefined;
-  if ("owner" in leaf) return bytesToHex(leaf.owner);
+  if ("owner" in leaf) return toJson(leaf.owner);
   return "account" in leaf ? ownerOf(replay, replay.peek(leaf.account)) : undefined;
 }
 
-export const fieldsOf = (value: object): Record<string, unknown> =>
-  jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
+/** Returns the JSON of a leaf's or a transaction's fields, without its kind. */
+export function fieldsOf(value: object): Record<string, unknown> {
+  const fields: Record<string, unknown> = {};
+  for (const [name, each] of Object.entries(value))
+    if (name !== "kind" && each !== undefined) fields[name] = toJson(each);
+  return fields;
+}
 
 /**
  * Converts the step that a replay has just executed into an event. The event contains the step's fields, result and
@@ -30,9 +35,10 @@ export const fieldsOf = (value: object): Record<string, unknown> =>
 export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   const given = "entry" in step ? step.entry : step.signed.transaction;
   const action = given.kind === "Forced" ? (given.transaction ?? given) : given;
-  const args: Record<string, unknown> = { ...fieldsOf(action), result: RESULT_NAMES.get(step.result) };
+  const args = fieldsOf(action);
+  args.result = RESULT_NAMES.get(step.result);
   const subjects: string[] = [];
-  if (given.kind === "Forced") subjects.push((args.forcedBy = bytesToHex(given.sender)));
+  if (given.kind === "Forced") subjects.push((args.forcedBy = toJson(given.sender)));
   const gains: object[] = [];
   const touched = replay.takeStep();
   const transaction =
@@ -42,7 +48,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     const signer = signingOf(before, transaction)?.address;
     if (signer !== undefined) {
       args.signerSlot = transaction.signerSlot ?? 0;
-      subjects.push((args.signer = bytesToHex(signer)));
+      subjects.push((args.signer = toJson(signer)));
     }
   }
   for (const [index, before] of touched) {
@@ -56,7 +62,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     if ("id" in leaf && action.kind.startsWith("Item")) args.id = `${leaf.id}`;
     if ("gameId" in leaf && !action.kind.startsWith("Session")) subjects.push(`game:${leaf.gameId}`);
     if (leaf.kind.endsWith("Exit")) args.exit = index;
-    if ("receiver" in leaf) subjects.push(bytesToHex(leaf.receiver));
+    if ("receiver" in leaf) subjects.push(toJson(leaf.receiver));
     if (leaf.kind === "Exit") subjects.push(`exit:${(args.exitHash = keccak256(encodeLeaf(leaf)))}`);
     if (leaf.kind === "Balance") {
       const amount = leaf.amount - (before?.kind === "Balance" ? before.amount : 0n);
@@ -67,13 +73,14 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
       const sessionId = wordToHex(leaf.opening);
       subjects.push(`session:${sessionId}`, ...(action.kind === "SessionOpen" ? [`table:${index}`] : []));
       Object.assign(args, {
-        ...{ sessionId, session: index },
+        sessionId,
+        session: index,
         gameId: game?.kind === "Game" ? `${game.gameId}` : undefined,
         seats: leaf.seats.flatMap(({ balance }) => ownerOf(replay, replay.peek(balance)) ?? []),
         ...((action.kind === "SessionOpen" || action.kind === "SessionJoin") && {
           sitter: ownerOf(replay, replay.peek(action.balance)),
         }),
-        state: leaf.joined === leaf.players ? bytesToHex(leaf.state) : undefined,
+        state: leaf.joined === leaf.players ? toJson(leaf.state) : undefined,
       });
     }
   }
@@ -99,10 +106,16 @@ export function resultOf(
   if (session?.kind !== "FinishedSession" || game?.kind !== "Game") return undefined;
   const { opening, stake, moveSeconds, state } = session;
   return {
-    ...{ table: tableName({ index, opening }), sessionId: wordToHex(opening), gameId: Number(game.gameId) },
-    ...{ seats: args.seats as string[], shares: shares.map(Number), stake: `${stake}`, asset: game.asset, moveSeconds },
+    table: tableName({ index, opening }),
+    sessionId: wordToHex(opening),
+    gameId: Number(game.gameId),
+    seats: args.seats as string[],
+    shares: shares.map(Number),
+    stake: `${stake}`,
+    asset: game.asset,
+    moveSeconds,
     paid: paidOf(stake, game.rakeBps, shares).map(String),
-    state: bytesToHex(state),
+    state: toJson(state),
   };
 }
 

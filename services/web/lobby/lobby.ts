@@ -85,7 +85,7 @@ export class Lobby {
     const earlier = this.owners.get(owner);
     if (earlier !== undefined && earlier.match === undefined) this.reject(earlier, "REPLACED");
     const pool = poolOf(ticket);
-    const entry = { ...queuedPlayer, client, pool, since: this.ports.clock.monotonic(), match: undefined };
+    const entry = { client, pool, since: this.ports.clock.monotonic(), match: undefined, ...queuedPlayer };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
     this.ports.send(client, { type: "waiting" });
@@ -194,12 +194,13 @@ export class Lobby {
     if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
     // Nobody could join if the opener left, or replaced the table with another one at the same leaf.
     const wasOpen = sits(opener) && session?.opening === match.session?.opening;
+    const table = toJson(session);
     for (const entry of match.entries) {
       entry.match = undefined;
       if (hasBegun) this.remove(entry.client);
       if (!hasBegun && this.owners.get(entry.owner) !== entry) this.reject(entry, "REPLACED");
-      else if (hasBegun || (entry === opener ? wasOpen : sits(entry) || !wasOpen))
-        this.ports.send(entry.client, { type: hasBegun ? "begun" : "waiting" });
+      else if (hasBegun) this.ports.send(entry.client, { type: "begun", table });
+      else if (entry === opener ? wasOpen : sits(entry) || !wasOpen) this.ports.send(entry.client, { type: "waiting" });
       else this.reject(entry, "TOO_SLOW");
     }
   }

@@ -2,10 +2,8 @@ import { randomInt, randomUUID } from "node:crypto";
 import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { allowsWager } from "../../../protocol/api/siteNetwork";
-import { ratingIn } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -17,12 +15,12 @@ import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
-import { ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { MAX_TOPICS_BYTES, type ChangeStream } from "../changeStream";
 import type { WebConfig } from "../webConfig";
 import { Lobby, type QueuedPlayer } from "./lobby";
 import { Occupancy } from "./occupancy";
+import { Ratings } from "./ratings";
 import { SharedRead } from "./sharedRead";
 
 const SIGNATURES = nodeSignatures();
@@ -79,11 +77,12 @@ export function addLobby(
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
   const rate = new ClientRateLimit(RATE, clock);
   const reads = new LobbyReads(app, config, clock);
+  const ratings = new Ratings(config.indexer, clock);
   const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
   const send = (client: number, response: FromLobby): void => {
     if (response.type === "begun") occupancy.begun(client);
     const time = response.type === "open" || response.type === "join" ? reads.estimatedTime() : undefined;
-    sockets.send([client], JSON.stringify({ ...response, time }));
+    sockets.send([client], JSON.stringify({ time, ...response }));
   };
   const session = (index: number, source: Client) => sequencerFor(config, source).session(index);
   const chainTime = (source: Client) => reads.chainTime(source);
@@ -93,8 +92,13 @@ export function addLobby(
       return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") return send(client, { type: "rejected", error: queuedPlayer });
-    const [game] = await Promise.all([reads.game(given.ticket.gameId, source), reads.chainTime(source)]);
-    lobby.add(client, { ...queuedPlayer, game });
+    const { gameId } = given.ticket;
+    const [rating, game] = await Promise.all([
+      ratings.of(queuedPlayer.owner, gameId, source),
+      reads.game(gameId, source),
+      reads.chainTime(source),
+    ]);
+    lobby.add(client, { rating, game, ...queuedPlayer });
   };
   const received = async (client: number, source: Client, text: string): Promise<void> => {
     const json: unknown = JSON.parse(text);
@@ -209,7 +213,7 @@ export async function check(
   challenge: string,
   { ticket, account, signature }: SignedTicket,
   nowSeconds: number,
-): Promise<QueuedPlayer | MatchmakingError> {
+): Promise<Omit<QueuedPlayer, "rating"> | MatchmakingError> {
   const signed = { account, signature, gameId: ticket.gameId, digest: hashMessage(ticketMessage(challenge, ticket)) };
   const found = await findSigner(upstreams, source, signed, nowSeconds);
   if (found === undefined || ticket.players?.includes(found.holder.owner) === false) return "FORGED";
@@ -217,11 +221,7 @@ export async function check(
   const stake = BigInt(ticket.stake);
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";
-  const { owner } = holder;
-  const indexer = { origin: upstreams.indexer, fetcher: fetchFor(source) };
-  const player = await ask<Player>(indexer, `/api/players/${owner}`).catch(() => undefined);
-  const rating = ratingIn(player?.ratings ?? [], ticket.gameId);
-  return { ticket, owner, source, rating };
+  return { ticket, owner: holder.owner, source };
 }
 
 /** A signature that is claimed to come from a session key of the layer 2 account with the index `account`. */

@@ -14,6 +14,8 @@ import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWo
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { nodeRoutes } from "../../../relayer/layer2/peers/nodeRoutes";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
+import { Router } from "../../../relayer/layer2/sequencer/api/router";
+import { forwardRequests } from "../../../relayer/layer2/thread/forwardRequests";
 import { assembleSequencer } from "../../../relayer/layer2/sequencer/runSequencer";
 import { Store } from "../../../relayer/store/store";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
@@ -96,7 +98,10 @@ export async function startLayer2(
   const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);
   const readiness = () => Promise.resolve({ ready: true, reasons: [] });
   const nodeApi = (server: FastifyInstance): void => nodeRoutes(server, { rollup: target, store });
-  const api = buildApi({ metrics: new Metrics(), readiness, log, routes: [nodeApi, sequencer.routes] });
+  const router = new Router(log);
+  sequencer.routes(router);
+  const sequencerApi = (server: FastifyInstance): void => forwardRequests(server, (request) => router.respond(request));
+  const api = buildApi({ metrics: new Metrics(), readiness, log, routes: [nodeApi, sequencerApi] });
   await api.listen({ host: "127.0.0.1", port: 0 });
   const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
   working.catch(() => undefined);

@@ -1,8 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { Wallet } from "ethers";
-import fastify from "fastify";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
-import { HttpError } from "../../../runtime/http/httpError";
+import { frontOf } from "../layer2/frontOf";
 import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
 import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
 import type { Sequencer } from "../../../relayer/layer2/sequencer/sequencer";
@@ -41,22 +40,19 @@ export async function withScene(
   const rules = new Uint8Array(20).fill(9);
   chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0, callGas: 100_000 } as never);
   const running = await start(chain, newDirectory(), { callRules, ...options });
-  const app = fastify();
-  app.setErrorHandler((error, _request, reply) => {
-    if (!(error instanceof HttpError)) throw error;
-    return reply.status(error.status).send({ error: error.code, message: error.message });
-  });
   const rate = new SubmissionRate(1_000, 1_000, systemClock);
-  addRollupRoutes(
-    app,
-    {
-      chainId: DOMAIN.chainId,
-      rollup: DOMAIN.verifyingContract.toLowerCase(),
-      mode: "calldata",
-      fastStakes: new Map([[0, 10n ** 16n]]),
-      sequencer: running.sequencer,
-    },
-    rate,
+  const app = frontOf((router) =>
+    addRollupRoutes(
+      router,
+      {
+        chainId: DOMAIN.chainId,
+        rollup: DOMAIN.verifyingContract.toLowerCase(),
+        mode: "calldata",
+        fastStakes: new Map([[0, 10n ** 16n]]),
+        sequencer: running.sequencer,
+      },
+      rate,
+    ),
   );
   await app.listen({ host: "127.0.0.1", port: 0 });
   try {

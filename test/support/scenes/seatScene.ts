@@ -2,9 +2,9 @@ import { hashMessage } from "ethers";
 import { SEATS_PATH, seatRequestText, type SeatRequest } from "../../../protocol/api/seats";
 import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
 import { Layer2Socket } from "../../../relayer/layer2/sequencer/api/layer2Socket";
+import { Router } from "../../../relayer/layer2/sequencer/api/router";
 import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
 import { forwardClients } from "../../../relayer/layer2/thread/forwardClients";
-import { handleRequest } from "../../../relayer/layer2/thread/serveSequencer";
 import type { ThreadCalls } from "../../../relayer/layer2/thread/threadCalls";
 import { acceptTokens } from "../../../runtime/http/client";
 import { createHttpApi } from "../../../runtime/http/httpApi";
@@ -37,14 +37,15 @@ export class SeatScene {
   /** Starts the server, and returns a function that stops it. */
   async listen(): Promise<() => Promise<void>> {
     const [{ sequencer }, { tokens }, log] = [this.scene, this, { error: () => undefined }];
-    const [front, routes] = [createHttpApi([], log), createHttpApi([], log)];
-    for (const { server } of [front, routes]) acceptTokens(server, tokens);
+    const front = createHttpApi([], log);
+    acceptTokens(front.server, tokens);
+    const routes = new Router(log);
     const rate = new SubmissionRate(1_000, 1_000, systemClock);
     const seats = { tokens, clock: { now: () => Date.now() + this.aheadMs } };
     addRollupRoutes(routes, { ...VENUE, mode: "calldata", fastStakes: new Map(), sequencer, seats }, rate);
     const handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
     const calls: Partial<ThreadCalls> = {
-      request: (request) => handleRequest(routes, (this.forwarded++, structuredClone(request))),
+      request: (request) => routes.respond((this.forwarded++, structuredClone(request))),
       catchUp: () => this.caughtUp,
       socketMessage: (...given) => handler.received(...given),
       socketClosed: (connection) => handler.closed(connection),

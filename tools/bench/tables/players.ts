@@ -38,8 +38,10 @@ export interface PlayersOptions extends Pick<LocalSite, "url" | "sequencer"> {
 const SIGN_UPS = 100;
 const SIGN_UPS_AT_ONCE = 10;
 const GAME_MS = 1_000 * GAME_SECONDS;
-/** Time until every table has started, and the first games have ended and their results are posted. */
-const WARM_UP_MS = GAME_MS + 20_000;
+/** The time in which all tables take their seats. Most then catch up on some moves, so games end from then on. */
+const SEATING_MS = 30_000;
+/** Time until games have been ending for long enough that their results are posted and all code is compiled. */
+const WARM_UP_MS = SEATING_MS + 35_000;
 /** The phase with only moves has rounds like those of the yardstick. */
 const ROUND_TABLES = 100;
 const ROUNDS = 3;
@@ -105,7 +107,12 @@ export class Players {
     const now = performance.now();
     this.measureAt = now + WARM_UP_MS;
     const { pairs } = this;
-    this.playing = Promise.all(pairs.map((pair, table) => this.play(pair, now + (GAME_MS * table) / pairs.length)));
+    const games = pairs.map(async (pair, table) => {
+      const share = table / pairs.length;
+      await delay(SEATING_MS * share);
+      await this.play(pair, now + SEATING_MS + GAME_MS * (share - 1));
+    });
+    this.playing = Promise.all(games);
     await Promise.race([delay(WARM_UP_MS), this.playing]);
   }
 
@@ -157,13 +164,8 @@ export class Players {
     return count;
   }
 
-  async leave(): Promise<void> {
-    for (const pair of this.pairs) pair.leave();
-  }
-
   /** Plays games on a fixed schedule until the measurement ends. A game starts as soon as the previous one is paid. */
   private async play(pair: Pair, startAt: number): Promise<void> {
-    await delay(startAt - performance.now());
     for (let dueAt = startAt + MOVE_MS; ; dueAt += MOVE_MS) {
       if (pair.moves === undefined || pair.moves === CELLS.length) {
         // The previous game was settled, and this one is opened and joined.
@@ -188,7 +190,7 @@ async function main(): Promise<void> {
   await useFastKeccak();
   const options = JSON.parse(process.argv[2] as string) as PlayersOptions;
   const players = new Players(options, await networkOf(serverAt(options.url)));
-  for await (const [phase = "leave"] of messages) process.send?.({ result: await players[phase]() });
+  for await (const [phase = "stop"] of messages) process.send?.({ result: await players[phase]() });
 }
 
 void main();

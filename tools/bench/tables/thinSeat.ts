@@ -1,6 +1,6 @@
-import { hexlify } from "ethers";
 import { RESULT_TOPIC } from "../../../protocol/api/siteNetwork";
 import { TOKEN_PARAMETER } from "../../../protocol/api/tokens";
+import { bytesToHex } from "../../../protocol/hex";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { encodeSigned } from "../../../protocol/layer2/transactions/transactions";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
@@ -36,10 +36,11 @@ class ThinSeat implements Seat {
   private count = 0;
 
   constructor(
-    private readonly visit: Visit,
+    { server, signal }: Visit,
     { token, session }: ConfirmedSeat,
+    private readonly seat: number,
+    private readonly signed: readonly string[],
   ) {
-    const { server, signal } = visit;
     this.session = session;
     this.socket = socketAt(server, `/rollup/ws?${TOKEN_PARAMETER}=${token}`);
     this.socket.addEventListener("open", () => this.send({ subscribe: { sessions: [session.index] } }));
@@ -58,12 +59,8 @@ class ThinSeat implements Seat {
     void subscription.ended.then(() => this.socket.close());
   }
 
-  async play(cell: number): Promise<void> {
-    const ownMoves = BigInt(Math.floor(this.moves / 2));
-    const players = this.session.players.map((each) => ({ ...each, nonce: each.nonce + ownMoves }));
-    const { account } = this.visit.player;
-    const signed = await account.signMove({ ...this.session, players }, this.number as number, Uint8Array.of(cell));
-    this.send({ submit: [hexlify(signed)] });
+  async play(): Promise<void> {
+    this.send({ submit: [this.signed[Math.floor(this.moves / 2)]] });
   }
 
   private send(request: object): void {
@@ -84,11 +81,11 @@ class ThinSeat implements Seat {
       this.moves = CELLS.length;
       this.isPaid = true;
     }
-    this.number ??= this.session.players.findIndex(({ account }) => account === this.visit.player.account.index);
+    this.number = this.seat;
     const hasMovedLast = before < CELLS.length && this.moves === CELLS.length && this.number === (CELLS.length - 1) % 2;
     if (hasMovedLast) {
       const transaction = { kind: "SessionSettle", session: this.session.index } as const;
-      this.send({ submit: [hexlify(encodeSigned({ transaction, signature: undefined }))] });
+      this.send({ submit: [bytesToHex(encodeSigned({ transaction, signature: undefined }))] });
     }
     this.onChange();
   }
@@ -98,5 +95,13 @@ class ThinSeat implements Seat {
 export async function takeThinSeat(visit: Visit): Promise<Seat> {
   const table = await findTable(visit);
   if (table?.seat === undefined) throw new Error("matchmaking ended without a seat token");
-  return new ThinSeat(visit, table.seat);
+  const { account } = visit.player;
+  const { session } = table.seat;
+  const seat = session.players.findIndex((player) => player.account === account.index);
+  // The moves are known in advance, and signing them in a row is several times faster than signing each on its turn.
+  const signing = CELLS.filter((_, count) => count % 2 === seat).map((cell, earlier) => {
+    const players = session.players.map((player) => ({ ...player, nonce: player.nonce + BigInt(earlier) }));
+    return account.signMove({ ...session, players }, seat, Uint8Array.of(cell));
+  });
+  return new ThinSeat(visit, table.seat, seat, (await Promise.all(signing)).map(bytesToHex));
 }

@@ -2,6 +2,7 @@ import { hexlify } from "ethers";
 import type { Leaf, LeafOf } from "../../../../protocol/layer2/ledger/leaves";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { NO_ADDRESS, RUNNING } from "../../../../protocol/layer2/ledger/leaves";
+import { toJson } from "../../../../runtime/json";
 import type { Change } from "../execution/draft";
 import type { SubmissionResult } from "../intake/intake";
 import { addressKey, type OwnerIndex } from "../execution/ownerIndex";
@@ -24,17 +25,14 @@ const PHASES = ["waiting", "running"] as const;
 /** JSON of a receipt; `statusOf` returns the status of its batch. */
 export function receiptJson(receipt: Receipt, statusOf: (batch: bigint) => BatchStatus): JsonValue {
   const { hash, kind, place, nonce, leaves, dropped } = receipt;
-  const base = {
-    hash: hexlify(hash),
+  return {
+    hash: toJson(hash),
     kind,
     status: dropped === undefined ? statusOf(place.batch) : "rolledBack",
     batch: place.batch.toString(),
     segment: place.segment,
     position: place.position,
     leaves: [...leaves],
-  };
-  return {
-    ...base,
     ...(nonce !== undefined && { nonce: nonce.toString() }),
     ...(dropped !== undefined && { error: dropped.code, message: dropped.message }),
   };
@@ -71,8 +69,8 @@ export function accountJson({ leaf, index }: PendingState, account: number, limi
   if (found?.kind !== "Account") return undefined;
   const balances = index.balancesOf(account, { after: 0, limit });
   return {
-    ...(leafJson(account, found) as object),
     balances: balances.map((balance) => leafJson(balance, leaf(balance) as Leaf)),
+    ...(leafJson(account, found) as object),
   };
 }
 

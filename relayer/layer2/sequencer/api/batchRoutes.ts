@@ -1,12 +1,11 @@
-import type { FastifyInstance } from "fastify";
 import type { Batch, PostedSegment } from "../../../../protocol/layer2/batch";
-import { closingSignal } from "../../../../runtime/http/closingSignal";
 import { notFound, parseRequest, type HttpError } from "../../../../runtime/http/httpError";
 import type { KnownBatch } from "../../replica/knownBatch";
 import type { Sequencer } from "../sequencer";
 import { jsonOf } from "./leafJson";
 import { batchParams, indexParams, proofQuery, segmentParams } from "./requestMessages";
 import { stateOf } from "./stateRoutes";
+import type { Router } from "./router";
 
 /** A leaf of a batch's state with its Merkle path. */
 export interface LeafProof {
@@ -34,17 +33,18 @@ export interface ChainArchive {
 
 /** Registers the routes that serve batches, their segments and Merkle proofs of leaves. */
 export function batchRoutes(
-  api: FastifyInstance,
+  api: Router,
   sequencer: Pick<Sequencer, "batch" | "progress" | "state">,
   archive: ChainArchive | undefined,
 ): void {
   const { progress } = sequencer;
-  const closing = closingSignal(api);
+  // A read ends with its thread at the latest.
+  const { signal } = new AbortController();
 
   api.get("/rollup/proofs/:index", async (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const { at } = parseRequest(proofQuery, request.query);
-    const proof = await archive?.prove(index, at, closing);
+    const proof = await archive?.prove(index, at, signal);
     if (proof === undefined)
       throw notFound("NOT_IN_BATCH", `leaf ${index} is not in the latest ${at} batch that is known here`);
     return jsonOf(proof);
@@ -75,7 +75,7 @@ export function batchRoutes(
     const { number, segment } = parseRequest(segmentParams, request.params);
     stateOf(sequencer);
     const sealed = sequencer.batch(number);
-    const segments = sealed?.segments ?? (await archive?.segments(number, closing));
+    const segments = sealed?.segments ?? (await archive?.segments(number, signal));
     const found = segments?.[segment];
     if (found === undefined) throw notFound("UNKNOWN_BATCH", `segment ${segment} of batch ${number} is not known here`);
     return jsonOf({ ...found, ...(sealed !== undefined && { results: sealed.results[segment] }) });

@@ -1,9 +1,7 @@
-import type { FastifyInstance } from "fastify";
 import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
 import type { DataRoute } from "../../../config/config";
 import type { Shares } from "../quotas/shares";
 import type { Sequencer } from "../sequencer";
-import { enableCors } from "./cors";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
 import { jsonOf } from "./leafJson";
 import { loanRoutes } from "./loanRoutes";
@@ -11,6 +9,7 @@ import { seatRoutes, type SeatRoutesDeps } from "./seatRoutes";
 import { stateOf, stateRoutes } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 import { transactionRoutes } from "./transactionRoutes";
+import type { Router } from "./router";
 
 export interface RollupApiDeps extends SeatRoutesDeps {
   readonly mode: DataRoute;
@@ -20,16 +19,9 @@ export interface RollupApiDeps extends SeatRoutesDeps {
 }
 
 /** Adds layer 2's public API. */
-export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate: SubmissionRate): void {
+export function addRollupRoutes(api: Router, deps: RollupApiDeps, rate: SubmissionRate): void {
   const { sequencer, archive, chainId, rollup, mode } = deps;
   const { progress } = sequencer;
-
-  api.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_request, body, done) =>
-    done(null, body),
-  );
-  // A page on another origin sends JSON as plain text to avoid a preflight request.
-  api.addContentTypeParser("text/plain", { parseAs: "string" }, api.getDefaultJsonParser("error", "error"));
-  enableCors(api);
 
   api.get("/rollup", async () => {
     const { engine } = stateOf(sequencer);
@@ -50,7 +42,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
     };
   });
 
-  transactionRoutes(api, sequencer, rate);
+  transactionRoutes(api, sequencer, rate, deps.seats?.tokens);
   const lend: Shares["lend"] = (lender, loan) => {
     stateOf(sequencer);
     return sequencer.shares.lend(lender, loan);

@@ -99,7 +99,7 @@ export class Layer2Socket implements SocketHandler {
       if (response === undefined) return;
       const events = client.held ?? [];
       client.held = undefined;
-      this.deps.send([id], JSON.stringify(events.length === 0 ? response : { ...response, events }));
+      this.deps.send([id], JSON.stringify(events.length === 0 ? response : { events, ...response }));
     });
     const { state } = this.deps.sequencer;
     if (state !== undefined && (!isSeat(source.id) || mayRead(state, source.id))) return;
@@ -153,12 +153,13 @@ export class Layer2Socket implements SocketHandler {
    * event does not wait for the transactions that were executed later.
    */
   private tellSession(state: PendingState, index: number, logged: readonly Change[]): void {
-    this.endPastSeats(state, index);
+    const move = moveJson(logged, state.halt);
+    // A move gives no seat to another key.
+    if (move === undefined) this.endPastSeats(state, index);
     const clients = [...(this.subscribers.of(topicOf.session(index)) ?? [])];
     const seats = clients.filter(({ source }) => isSeat(source.id));
     const others = clients.filter(({ source }) => !isSeat(source.id));
     if (seats.length > 0) {
-      const move = moveJson(logged, state.halt);
       if (move !== undefined) void this.enqueue(seats, { event: "move", index, move }, undefined);
       else void this.enqueue(seats, { event: "session", index, ...tableJson(state, index) }, state);
     }

@@ -1,13 +1,12 @@
 import { hexlify, verifyTypedData, type TypedDataDomain } from "ethers";
-import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type AcceptedLoan, type Loan } from "../../../../protocol/layer2/loan";
-import { clientOf } from "../../../../runtime/http/client";
 import { FairRate } from "../../../../runtime/http/fairShare";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { systemClock } from "../../../../runtime/systemClock";
 import type { Shares } from "../quotas/shares";
 import { addressParams, signedLoan } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
+import type { Router } from "./router";
 
 /**
  * The number of transactions that one quota delegation counts as for rate limiting. It is expensive because its
@@ -23,17 +22,17 @@ const LOOKUPS = [4, 60] as const;
 
 /** Registers the routes that accept a delegation of layer 2 quota (a `Loan`) and list an owner's delegations. */
 export function loanRoutes(
-  api: FastifyInstance,
+  api: Router,
   shares: Pick<Shares, "lend" | "loansOf">,
   domain: TypedDataDomain,
   rate: SubmissionRate,
 ): void {
   const lookups = new FairRate(...LOOKUPS, systemClock);
-  api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
+  api.post("/rollup/loans", MAX_LOAN_BYTES, async (request) => {
     const { signature, ...loan } = parseRequest(signedLoan, request.body);
-    rate.require(clientOf(request), LOAN_COST);
+    rate.require(request.sender, LOAN_COST);
     const lender = lenderOf(domain, loan, signature);
-    if (!lookups.allows(clientOf(request))) throw rateLimited();
+    if (!lookups.allows(request.sender)) throw rateLimited();
     await shares.lend(lender, loan);
     return { lender };
   });

@@ -1,5 +1,6 @@
 import { ZeroAddress, getBytes, isHexString } from "ethers";
 import { MAX_EXCLUDED } from "../../../../protocol/api/activity";
+import { hexToBytes, isHexBytes } from "../../../../protocol/hex";
 import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions";
 import * as z from "zod";
 import { uint64, wholeNumber } from "../../../../runtime/json";
@@ -15,10 +16,7 @@ export const SOCKET = { path: "/rollup/ws", maxBytes: MAX_REQUEST_BYTES } as con
 /** Maximum number of leaves per response. */
 export const PAGE = 256;
 
-const hex = z
-  .string()
-  .refine((value) => isHexString(value) && value.length % 2 === 0, "Expected bytes as hex, 0x-prefixed")
-  .transform((value) => getBytes(value));
+const hex = z.string().refine(isHexBytes, "Expected bytes as hex, 0x-prefixed").transform(hexToBytes);
 
 const addressBytes = z
   .string()

@@ -37,7 +37,8 @@ export const tableIndexOf = (subject: string): number => Number.parseInt(subject
 /** Returns `client` with the subject of the request's seat token as its `id`, or undefined if it has none. */
 export function seatOf(server: Server, request: IncomingMessage, client: Client): Client | undefined {
   const verified = client.token === undefined ? verifiedToken(server, request) : undefined;
-  return verified && isSeat(verified.subject) ? { ...client, id: verified.subject, token: verified.token } : undefined;
+  if (verified === undefined || !isSeat(verified.subject)) return undefined;
+  return { id: verified.subject, address: client.address, ip: client.ip, token: verified.token };
 }
 
 /** Like `clientOf`, but also recognizes seat tokens. */
@@ -76,20 +77,26 @@ function tableOf(state: State, subject: string): Leaf | undefined {
   return Number.isNaN(index) ? undefined : state.leaf(index);
 }
 
-/** Returns the numbers of the seats for which the key in a seat token's subject may move now. */
-export function seatsOf(state: State, subject: string, session = tableOf(state, subject)): readonly number[] {
-  if (session?.kind !== "Session") return [];
+/**
+ * Returns true if the key in a seat token's subject may move at its table now.
+ * @param player The seat to move for. By default, any seat counts.
+ */
+export function mayMove(state: State, subject: string, player?: number): boolean {
+  const session = tableOf(state, subject);
+  if (session?.kind !== "Session") return false;
   const tag = tableTag(tableIndexOf(subject), session.opening);
   const isNamed = (key: Uint8Array): boolean => tag + keyTag(key) === subject;
-  const seats = session.seats.slice(0, session.joined);
-  return seats.flatMap((seat, player) => (moversOf(state, seat).some(isNamed) ? [player] : []));
+  const seats = session.seats.filter((_, at) => at < session.joined && at === (player ?? at));
+  // Start with the seat that names the key, which saves reading the accounts of the others.
+  const likely = seats.find(({ key }) => isNamed(key));
+  return (likely ? [likely, ...seats] : seats).some((seat) => moversOf(state, seat).some(isNamed));
 }
 
 /** Returns true if a seat token's key has a seat at its table, or if the leaf holds that table's result. */
 export function mayRead(state: State, subject: string): boolean {
   const leaf = tableOf(state, subject);
   if (leaf?.kind === "FinishedSession") return subject.startsWith(tableTag(tableIndexOf(subject), leaf.opening));
-  return seatsOf(state, subject, leaf).length > 0;
+  return mayMove(state, subject);
 }
 
 /**
@@ -104,7 +111,7 @@ export function requireScope(state: State | undefined, id: string, transactions:
     const transaction = readSigned(new WireReader(bytes))?.transaction;
     if (transaction?.kind !== "SessionMove" && transaction?.kind !== "SessionSettle") return false;
     if (transaction.session !== tableIndexOf(id)) return false;
-    return transaction.kind === "SessionSettle" ? mayRead(state, id) : seatsOf(state, id).includes(transaction.player);
+    return transaction.kind === "SessionSettle" ? mayRead(state, id) : mayMove(state, id, transaction.player);
   };
   const [first] = transactions;
   if (transactions.length > 1 || !(first === undefined ? mayRead(state, id) : isOwn(first))) throw outsideSeat();

@@ -1,16 +1,19 @@
 import { getBytes, hashMessage } from "ethers";
-import type { FastifyInstance } from "fastify";
 import { SEATS_PATH, SEAT_REQUEST_SECONDS, SEAT_TOKEN_SECONDS, seatRequestText } from "../../../../protocol/api/seats";
+import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Tokens } from "../../../../runtime/http/tokens";
 import type { Clock } from "../../../../runtime/ports";
+import type { Receipt } from "../execution/receipts";
 import { isSeat } from "../quotas/source";
 import type { Sequencer } from "../sequencer";
-import { sessionJson } from "./apiJson";
+import { sessionJson, type PendingState } from "./apiJson";
 import { seatRequest } from "./requestMessages";
-import { MAX_SEAT_BYTES, seatSubject, seatsOf, senderOf, tableIndexOf } from "./seatLane";
+import { MAX_SEAT_BYTES, mayMove, seatSubject, tableIndexOf } from "./seatLane";
 import { stateOf } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
+import type { Router } from "./router";
 
 /** The number of transactions that a signed request counts as, because its signer is recovered in this thread. */
 const REQUEST_COST = 10;
@@ -23,15 +26,31 @@ export interface SeatRoutesDeps {
   readonly seats?: { readonly tokens: Tokens; readonly clock: Pick<Clock, "now"> } | undefined;
 }
 
+/** Returns a seat token together with its session, or undefined if the subject's key cannot move at that table. */
+function issueSeat(state: PendingState, tokens: Tokens, subject: string | undefined) {
+  if (subject === undefined || !mayMove(state, subject)) return undefined;
+  return { token: tokens.issue(subject, SEAT_TOKEN_SECONDS), session: sessionJson(state, tableIndexOf(subject)) };
+}
+
 /**
- * Registers the route that issues a seat token for a signed request, and renews one without a signature. The response
- * also has the session, which shows a player who has just sat down whether the game has started.
+ * Returns a seat token and the session for the key that has just signed a `SessionOpen` or `SessionJoin`. Send it only
+ * to the first sender of the transaction, because anyone can submit a posted transaction again.
  */
-export function seatRoutes(api: FastifyInstance, deps: SeatRoutesDeps, rate: SubmissionRate): void {
+export function seatAfter(state: PendingState, tokens: Tokens, transaction: Transaction, { leaves }: Receipt) {
+  const candidates = transaction.kind === "SessionJoin" ? [transaction.session] : leaves;
+  const index = candidates.find((each) => state.leaf(each)?.kind === "Session");
+  const session = index === undefined ? undefined : state.leaf(index);
+  const key = signingOf(state, transaction)?.address;
+  if (index === undefined || session?.kind !== "Session" || key === undefined) return undefined;
+  return issueSeat(state, tokens, seatSubject(index, session.opening, key));
+}
+
+/** Registers the route that issues a seat token for a signed request, and renews one without a signature. */
+export function seatRoutes(api: Router, deps: SeatRoutesDeps, rate: SubmissionRate): void {
   const { sequencer, seats } = deps;
-  api.post(SEATS_PATH, { bodyLimit: MAX_SEAT_BYTES }, async (request, reply) => {
+  api.post(SEATS_PATH, MAX_SEAT_BYTES, async (request) => {
     if (seats === undefined) throw notFound("NO_SEAT_LANE", "This sequencer issues no seat tokens. Play without one.");
-    const sender = senderOf(request);
+    const sender = request.sender;
     let subject: string | undefined = sender.id;
     if (!isSeat(sender.id)) {
       const { signature, ...asked } = parseRequest(seatRequest, request.body);
@@ -39,16 +58,16 @@ export function seatRoutes(api: FastifyInstance, deps: SeatRoutesDeps, rate: Sub
       const now = Math.floor(seats.clock.now() / 1_000);
       if (asked.until <= now || asked.until > now + SEAT_REQUEST_SECONDS) {
         const message = `until: Expected a time within ${SEAT_REQUEST_SECONDS} seconds after now.`;
-        return reply.status(400).send({ error: "WRONG_TIME", message, now });
+        throw new HttpError(400, "WRONG_TIME", message, { now });
       }
       const key = sequencer.intake.signerOf(getBytes(hashMessage(seatRequestText(deps, asked))), signature);
       subject = key && seatSubject(asked.index, asked.opening, key);
     }
     const state = stateOf(sequencer);
-    if (subject === undefined || seatsOf(state, subject).length === 0)
+    const seat = issueSeat(state, seats.tokens, subject);
+    if (seat === undefined)
       throw new HttpError(403, "WRONG_SEAT", "This key cannot move for any seat at this table. Sit down first.");
-    const session = sessionJson(state, tableIndexOf(subject));
     await state.durable();
-    return { token: seats.tokens.issue(subject, SEAT_TOKEN_SECONDS), session };
+    return seat;
   });
 }

@@ -1,4 +1,3 @@
-import type { FastifyInstance, FastifyRequest } from "fastify";
 import { hexlify } from "ethers";
 import { ACTIVITY_PATH } from "../../../../protocol/api/activity";
 import { encodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
@@ -18,7 +17,8 @@ import {
   offersQuery,
   page,
 } from "./requestMessages";
-import { requireScope, senderOf } from "./seatLane";
+import { requireScope } from "./seatLane";
+import type { Handler, Router } from "./router";
 
 /** Returns the pending state; throws BUSY with status 503 unless this process is the leader and serves clients. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
@@ -27,8 +27,8 @@ export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequen
 }
 
 /** Returns a function that adds a GET route, whose result or error is sent once the state that it read is durable. */
-function durableGet(api: FastifyInstance, sequencer: Pick<Sequencer, "state">) {
-  return (path: string, read: (request: FastifyRequest) => unknown): void => {
+function durableGet(api: Router, sequencer: Pick<Sequencer, "state">) {
+  return (path: string, read: Handler): void => {
     api.get(path, async (request) => {
       const { state } = sequencer;
       try {
@@ -51,7 +51,7 @@ function pageOf(
 }
 
 /** Registers the routes that serve leaves, accounts, sessions and games from the sequencer's pending state. */
-export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "intake" | "state">): void {
+export function stateRoutes(api: Router, sequencer: Pick<Sequencer, "intake" | "state">): void {
   const get = durableGet(api, sequencer);
   const leafAt = (index: number): Leaf => {
     const leaf = stateOf(sequencer).leaf(index);
@@ -61,7 +61,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 
   get("/rollup/leaves/:index", (request) => {
     const { index } = parseRequest(indexParams, request.params);
-    requireScope(sequencer.state, senderOf(request).id);
+    requireScope(sequencer.state, request.sender.id);
     const leaf = leafAt(index);
     return { ...(leafJson(index, leaf) as object), bytes: hexlify(encodeLeaf(leaf)) };
   });
@@ -85,7 +85,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 
   get("/rollup/sessions/:index", (request) => {
     const { index } = parseRequest(indexParams, request.params);
-    requireScope(sequencer.state, senderOf(request).id);
+    requireScope(sequencer.state, request.sender.id);
     const session = sessionJson(stateOf(sequencer), index);
     if (session === undefined) throw notFound("NOT_A_SESSION", `there is no session at leaf ${index}`);
     return session;
@@ -119,7 +119,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
 }
 
 /** Adds the routes that find leaves by owner, account, key and offered item. */
-function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">): void {
+function ownerRoutes(api: Router, sequencer: Pick<Sequencer, "state">): void {
   const get = durableGet(api, sequencer);
   const leafPage = (page: Page, read: (page: Page) => readonly number[]): object => {
     const { found, ...next } = pageOf(page, read);

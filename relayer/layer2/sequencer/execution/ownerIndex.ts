@@ -13,8 +13,7 @@ import type { Change } from "./draft";
 import { RunningTables } from "./runningTables";
 
 /** Map key of an address. */
-export const addressKey = (address: Uint8Array): string =>
-  Buffer.from(address.buffer, address.byteOffset, address.length).toString("latin1");
+export const addressKey = (address: Uint8Array): string => Buffer.from(address).toString("latin1");
 
 /** Pagination parameters that select up to `limit` leaf indices greater than `after`. */
 export interface Page {

@@ -19,8 +19,7 @@ export interface Receipt {
   readonly dropped?: RejectedTransaction;
 }
 
-export const hashKey = (hash: Uint8Array): string =>
-  Buffer.from(hash.buffer, hash.byteOffset, hash.length).toString("latin1");
+export const hashKey = (hash: Uint8Array): string => Buffer.from(hash).toString("latin1");
 
 /** A least-recently-used cache of transaction receipts, keyed by transaction hash. */
 export class Receipts {

@@ -2,7 +2,7 @@ import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
 import { OutageMonitor } from "../../../../relayer/layer2/probe/outageMonitor";
-import { newProbeKey, ping, pingRoute } from "../../../../relayer/layer2/probe/ping";
+import { newProbeKey, ping, PING_PATH, pingResponse } from "../../../../relayer/layer2/probe/ping";
 import type { Outage } from "../../../../relayer/layer2/sequencer/intake/outages";
 import { TimedOut } from "../../../../runtime/async/abort";
 import { Tokens } from "../../../../runtime/http/tokens";
@@ -15,6 +15,8 @@ describe("the sequencer's probe", () => {
 
   beforeEach(() => void (app = fastify()));
   afterEach(() => app.close());
+
+  const servePing = (own: string) => app.get(PING_PATH, async ({ query }) => pingResponse(query, own));
 
   /** Starts the server on IPv4 only, and returns a function that resolves to true if a probe succeeds. */
   async function serve(): Promise<() => Promise<boolean>> {
@@ -34,7 +36,7 @@ describe("the sequencer's probe", () => {
       subjects.push(tokens.subjectOf(headers.authorization?.replace("Bearer ", "") ?? ""));
       sockets.add(socket);
     });
-    pingRoute(app, key);
+    servePing(key);
     const succeeds = await serve();
     expect([await succeeds(), await succeeds(), sockets.size]).to.deep.equal([true, true, 2]);
     expect(subjects).to.deep.equal(["seat:probe", undefined, undefined, "seat:probe", undefined, undefined]);
@@ -45,7 +47,7 @@ describe("the sequencer's probe", () => {
   it("fails on a cached response", async () => {
     let cached: unknown;
     app.addHook("onSend", async ({ headers }, _reply, body) => (headers.authorization ? (cached ??= body) : body));
-    pingRoute(app, key);
+    servePing(key);
     const succeeds = await serve();
     expect([await succeeds(), await succeeds()]).to.deep.equal([true, false]);
   });
@@ -57,13 +59,13 @@ describe("the sequencer's probe", () => {
   })) {
     it(`fails if only ${name} is blocked [SEQ-8]`, async () => {
       app.addHook("onRequest", async (request, reply) => (isBlocked(request) ? reply.status(503).send() : undefined));
-      pingRoute(app, key);
+      servePing(key);
       expect(await (await serve())()).to.equal(false);
     });
   }
 
   for (const [name, route] of Object.entries<() => unknown>({
-    "another sequencer's response": () => pingRoute(app, newProbeKey()),
+    "another sequencer's response": () => servePing(newProbeKey()),
     "a page with status 200": () => app.get("/*", async () => "<h1>Down for maintenance</h1>"),
     "an error page": () => app.get("/*", (_request, reply) => reply.status(503).send("down")),
     "an echo of its request": () => app.get("/*", async ({ query }) => query),

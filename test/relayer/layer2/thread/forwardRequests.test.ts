@@ -3,8 +3,8 @@ import { connect, type AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../../../runtime/http/httpApi";
-import { forwardRequests, type ForwardedRequest } from "../../../../relayer/layer2/thread/forwardRequests";
-import { handleRequest } from "../../../../relayer/layer2/thread/serveSequencer";
+import { forwardRequests } from "../../../../relayer/layer2/thread/forwardRequests";
+import { Router, type ForwardedRequest } from "../../../../relayer/layer2/sequencer/api/router";
 import { MAX_REQUEST_BYTES } from "../../../../relayer/layer2/sequencer/api/requestMessages";
 import { until } from "../../../support/until";
 
@@ -20,16 +20,16 @@ describe("Requests for layer 2's thread", () => {
   let thread: () => Promise<void>;
 
   async function start(proxies: readonly string[]): Promise<void> {
-    const routes = createHttpApi([], log);
-    routes.get("/rollup", async ({ ip, query }) => ({ ip, query }));
-    routes.post("/rollup/echo", { bodyLimit: MAX_REQUEST_BYTES }, async ({ body }) => body);
+    const routes = new Router(log);
+    routes.get("/rollup", async ({ sender, query }) => ({ ip: sender.ip, query }));
+    routes.post("/rollup/echo", MAX_REQUEST_BYTES, async ({ body }) => body);
     [asked, thread] = [[], async () => undefined];
     front = createHttpApi(proxies, log);
     front.get("/rollup/entries", async () => "own");
     forwardRequests(front, async (request) => {
       asked.push(request);
       await thread();
-      return handleRequest(routes, structuredClone(request));
+      return routes.respond(structuredClone(request));
     });
     await front.listen({ host: LOOPBACK, port: 0 });
     ({ port } = front.server.address() as AddressInfo);
@@ -54,7 +54,9 @@ describe("Requests for layer 2's thread", () => {
 
   it("have a limit and the thread's errors, and leave the routes of peers to the main thread", async () => {
     await start([]);
-    expect(await (await post("a".repeat(MAX_REQUEST_BYTES))).text()).to.have.length(MAX_REQUEST_BYTES);
+    expect(await (await post(JSON.stringify("a".repeat(MAX_REQUEST_BYTES - 2)))).text()).to.have.length(
+      MAX_REQUEST_BYTES,
+    );
     expect((await post("a".repeat(MAX_REQUEST_BYTES + 1))).status).to.equal(413);
     expect(await (await get("/rollup/unknown")).json()).to.include({ error: "NOT_FOUND" });
     expect(await (await get("/rollup/entries")).text()).to.equal("own");
@@ -67,7 +69,7 @@ describe("Requests for layer 2's thread", () => {
     const socket = connect(port, LOOPBACK);
     socket.write(`GET /rollup HTTP/1.1\r\n${headers}Content-Length: ${inner.length}\r\n\r\n${inner}`);
     expect(await text(socket)).to.match(/^HTTP\/1.1 200/);
-    expect(asked.map(({ url, ip }) => [url, ip])).to.deep.equal([["/rollup", LOOPBACK]]);
+    expect(asked.map(({ url, sender }) => [url, sender.ip])).to.deep.equal([["/rollup", LOOPBACK]]);
   });
 
   it("name the client that a proxy appends behind a thousand other headers", async () => {

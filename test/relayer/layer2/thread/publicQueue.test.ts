@@ -24,8 +24,8 @@ describe("The queue of public messages", () => {
   }
 
   it("passes on at most 16 messages, or one large one, until the thread has read them [SEAT-2]", async () => {
-    add("small", "a", 17);
-    expect([sent.length, (await round()).length]).to.deep.equal([1, 16]);
+    add("small", "a", 32);
+    expect([sent.length, (await round()).length]).to.deep.equal([16, 16]);
     add("large", "a", 3, 200_000);
     expect(await round()).to.deep.equal(["large"]);
   });

@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress } from "ethers";
-import fastify, { type FastifyInstance } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../../protocol/layer2/loan";
 import { loanRoutes } from "../../../../../relayer/layer2/sequencer/api/loanRoutes";
 import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
-import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
+import { frontOf } from "../../../../support/layer2/frontOf";
 import { DOMAIN, player } from "../../../../support/layer2/ledger";
 
 const LOAN: Loan = { borrower: `0x${"ab".repeat(20)}`, gameId: 0n, shareBps: 2_000, until: 100n };
@@ -16,11 +16,12 @@ describe("the route for loans", () => {
   let lent: unknown[];
 
   beforeEach(() => {
-    [api, lent] = [fastify(), []];
-    registerErrorHandlers(api, { error: () => undefined });
+    lent = [];
     const rate = new SubmissionRate(500, 2_000, { monotonic: () => 0 });
     const loansOf = () => ({ given: [], received: [] });
-    loanRoutes(api, { lend: async (...given) => void lent.push(given), loansOf }, DOMAIN, rate);
+    api = frontOf((router) =>
+      loanRoutes(router, { lend: async (...given) => void lent.push(given), loansOf }, DOMAIN, rate),
+    );
   });
   afterEach(() => api.close());
 

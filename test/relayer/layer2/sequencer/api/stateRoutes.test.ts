@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import fastify, { type FastifyInstance } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
 import { ACTIVITY_PATH, type Activity } from "../../../../../protocol/api/activity";
 import { FREE_SEAT, WAITING, type LeafOf, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
-import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
+import { frontOf } from "../../../../support/layer2/frontOf";
 import { stateRoutes } from "../../../../../relayer/layer2/sequencer/api/stateRoutes";
 import { OwnerIndex } from "../../../../../relayer/layer2/sequencer/execution/ownerIndex";
 import { SequencerApi } from "../../../../../sdk/layer2/sequencerApi";
@@ -65,10 +65,10 @@ describe("what the sequencer shows of its state", () => {
     index = new OwnerIndex(leaf);
     Array.from(index.rebuild(leaves.length));
     decoded = 0;
-    api = fastify();
-    registerErrorHandlers(api, { error: () => undefined });
     const state = { leaf, index, durable: async () => undefined };
-    stateRoutes(api, { state, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]);
+    api = frontOf((router) =>
+      stateRoutes(router, { state, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]),
+    );
   });
   afterEach(() => api.close());
 

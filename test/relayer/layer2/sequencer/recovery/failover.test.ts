@@ -15,7 +15,7 @@ import { failLog } from "../../../../support/layer2/logFaults";
 import { Store } from "../../../../../relayer/store/store";
 import { lastAttempt } from "../../../../../relayer/store/submitAttempt";
 import { RelayerError, failureCode, retriableError } from "../../../../../runtime/errors";
-import { createHttpApi } from "../../../../../runtime/http/httpApi";
+import { frontOf } from "../../../../support/layer2/frontOf";
 import { HttpError } from "../../../../../runtime/http/httpError";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { codeOf, errorOf } from "../../../../support/expectError";
@@ -206,9 +206,11 @@ describe("sequencers that share a log", () => {
     const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
     const { hash } = await receiptOf(leader, payment(0n));
     const statuses = async ({ sequencer }: Running): Promise<readonly unknown[]> => {
-      const [api, rate] = [createHttpApi([], { error: () => undefined }), new SubmissionRate(99, 99, systemClock)];
+      const rate = new SubmissionRate(99, 99, systemClock);
       const venue = { chainId: BigInt(DOMAIN.chainId), rollup: DOMAIN.verifyingContract };
-      addRollupRoutes(api, { ...venue, mode: "calldata", fastStakes: new Map(), sequencer }, rate);
+      const api = frontOf((router) =>
+        addRollupRoutes(router, { ...venue, mode: "calldata", fastStakes: new Map(), sequencer }, rate),
+      );
       const responses = await Promise.all([
         ...["", "/leaves/1", `/transactions/${hexlify(hash)}`, "/batches/1"].map((path) =>
           api.inject(`/rollup${path}`),
