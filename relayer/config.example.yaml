@@ -186,6 +186,8 @@ chains:
 #     # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
 #     # address. All clients at one address may send four times as many. This limit is checked first.
 #     perClient: 500
+#     # Maximum number of WebSockets of seated players. Further players send their moves over HTTP.
+#     seatSockets: 4000
 #     # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
 #     # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
 #     gasMarginPercent: 50

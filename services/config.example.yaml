@@ -165,6 +165,9 @@ sequencer:
   # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
   # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
   # gasMarginPercent: 50
+  # Maximum number of WebSockets of seated players. Further players send their moves over HTTP. If you raise it, raise
+  # `proxy.connections` too. See docs/guides/operate/capacity.md#serve-a-full-rollup.
+  # seatSockets: 4000
 
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:

@@ -24,3 +24,13 @@ export const seatRequestText = (
 ): string =>
   `COS GameNet seat token\nChain: ${chainId}\nRollup: ${rollup.toLowerCase()}\n` +
   `Session: ${index}/${opening}\nUntil: ${until}`;
+
+/** The header with which the sender of a `SessionOpen` or `SessionJoin` asks for a seat token in the receipt. */
+export const SEAT_PROOF_HEADER = "seat-proof";
+
+/**
+ * Returns the text that a seat's key signs (EIP-191) for `SEAT_PROOF_HEADER`. The transaction's own signature does not
+ * prove who has sent it, because a forced or posted transaction is public.
+ * @param hash The hash of the signed transaction, in lowercase hex.
+ */
+export const seatProofText = (hash: string): string => `COS GameNet seat token\nTransaction: ${hash}`;

@@ -87,6 +87,8 @@ export interface SequencerConfig {
   readonly wagers?: boolean | undefined;
   /** The maximum number of transactions per second from one client. An IP address may send four times as many. */
   readonly perClient: number;
+  /** The maximum number of WebSockets in the seat lane. */
+  readonly seatSockets: number;
   /**
    * The gas that the posted limit of a call to a game's rules leaves beyond what the call has used, in percent. If false,
    * no limits are posted.

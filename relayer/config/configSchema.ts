@@ -172,6 +172,7 @@ export const sequencerSchema = z.strictObject({
     .default([{ asset: 0, stake: 0.01 }]),
   wagers: z.boolean("Expected true or false").default(true),
   perClient: whole(1, 1_000_000).default(500),
+  seatSockets: whole(100, 1_000_000).default(4_000),
   gasMarginPercent: z
     .union(
       [whole(0, 10_000), z.literal(false)],

@@ -78,9 +78,14 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     routes: (app) => {
       nodeRoutes(app, { ...served, progress });
       if (outages !== undefined) app.get(TIMEOUT_STATUS_PATH, async () => outages.status);
-      if (role === undefined) return;
+      if (role === undefined || rollup.sequencer === undefined) return;
       app.get(ROLE_STATUS_PATH, async () => role.status);
-      sockets = forwardClients(app, thread, api.proxies, context.clock);
+      sockets = forwardClients(
+        app,
+        thread,
+        { proxies: api.proxies, seatSockets: rollup.sequencer.seatSockets },
+        context.clock,
+      );
     },
     check: () => within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("check", signal)),
     run: async (signal) =>

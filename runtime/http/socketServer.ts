@@ -5,6 +5,7 @@ import { WebSocket, WebSocketServer } from "ws";
 import { identifyClient, type Client } from "./client";
 import type { ClientCapacity } from "./clientLimits";
 import { FairCounter } from "./fairShare";
+import { addSocketUsage, type SocketUsage } from "./socketUsage";
 
 /** Default maximum number of connections, in total and for each client and IP address. */
 export const MAX_CONNECTIONS = 2_000;
@@ -72,6 +73,8 @@ export interface SocketLane {
   readonly identify: (request: IncomingMessage, client: Client) => Client | undefined;
   readonly maxBytes: number;
   readonly maxConnections: number;
+  /** The setting that `maxConnections` comes from, if there is one. The metrics then report its usage. */
+  readonly setting?: string | undefined;
   /** Maximum number of connections of one client. The lane has no limit per IP address. */
   readonly perClient: number;
   /** Number of unsent bytes after which a connection is closed. */
@@ -80,7 +83,7 @@ export interface SocketLane {
   readonly maxIdleMs: number;
 }
 
-export interface SocketSettings {
+export interface SocketSettings extends Pick<SocketLane, "setting"> {
   readonly path: string;
   /** Maximum size of a client message, in bytes. */
   readonly maxBytes: number;
@@ -97,10 +100,12 @@ export interface SocketSettings {
 interface Pool extends Pick<SocketLane, "maxBuffered" | "maxIdleMs"> {
   readonly upgrades: WebSocketServer;
   readonly open: FairCounter;
+  readonly usage: SocketUsage;
 }
 
-const poolOf = (limits: Omit<SocketLane, "identify">, perAddress: number): Pool => ({
+const poolOf = (limits: Omit<SocketLane, "identify">, perAddress: number, path: string): Pool => ({
   ...limits,
+  usage: { path, setting: limits.setting ?? "", limit: limits.maxConnections, open: 0, peak: 0 },
   upgrades: new WebSocketServer({ noServer: true, maxPayload: limits.maxBytes, autoPong: false }),
   open: new FairCounter({ perClient: limits.perClient, perAddress, total: limits.maxConnections }),
 });
@@ -139,11 +144,22 @@ export class SocketServer {
       maxBuffered = MAX_BUFFERED,
       capacity = CAPACITY,
       lane,
+      path,
+      setting,
     } = settings;
-    const limits = { maxBytes, maxConnections, maxBuffered, perClient: capacity.perClient, maxIdleMs: Infinity };
-    const [common, own] = [poolOf(limits, capacity.perAddress), lane && poolOf(lane, Infinity)];
+    const limits = {
+      maxBytes,
+      maxConnections,
+      setting,
+      maxBuffered,
+      perClient: capacity.perClient,
+      maxIdleMs: Infinity,
+    };
+    const common = poolOf(limits, capacity.perAddress, path);
+    const own = lane && poolOf(lane, Infinity, path);
     this.pools = own === undefined ? [common] : [common, own];
-    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) => {
+    for (const { usage } of this.pools) if (usage.setting !== "") addSocketUsage(server, usage);
+    onUpgrade(server, path, settings.proxies, (request, socket, head, client) => {
       const member = lane?.identify(request, client);
       const pool = (member && own) ?? common;
       pool.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, member ?? client, request, pool));
@@ -185,6 +201,9 @@ export class SocketServer {
     const release = pool.open.acquire(client, () => socket.terminate());
     if (release === undefined) return socket.close(TOO_MANY, "too many");
     const id = this.count++;
+    const { usage } = pool;
+    usage.open += 1;
+    usage.peak = Math.max(usage.peak, usage.open);
     const connection: Connection = {
       socket,
       client,
@@ -203,6 +222,7 @@ export class SocketServer {
     socket.on("close", async () => {
       await connection.taken;
       release();
+      usage.open -= 1;
       this.connections.delete(id);
       this.handler.closed(id);
     });

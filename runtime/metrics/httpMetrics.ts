@@ -1,5 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { Counter, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import type { Server } from "node:http";
+import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import { socketUsages } from "../http/socketUsage";
 import { withBuildInfo } from "./buildInfo";
 
 /** Buckets of request latency, in seconds. */
@@ -7,11 +9,17 @@ const LATENCY_BUCKETS = [0.005, 0.025, 0.1, 0.25, 1, 2.5, 10];
 /** The `route` label of requests that match no route. Their URLs are not used, because a client chooses them. */
 const UNMATCHED = "unmatched";
 const FORWARDING_HEADERS = ["x-forwarded-for", "forwarded", "x-real-ip"];
+const SOCKET_GAUGES = [
+  ["websocket_connections", "open", "Open WebSockets that count against a setting"],
+  ["websocket_connections_peak", "peak", "Highest number of those WebSockets since the process started"],
+  ["websocket_connections_limit", "limit", "Number of WebSockets that the setting allows"],
+] as const;
 
-/** The request counts, errors and latencies of an HTTP server. */
+/** The request counts, errors, latencies and WebSockets of an HTTP server. */
 export class HttpMetrics {
   private readonly requests: Counter<"route" | "status">;
   private readonly latency: Histogram<"route">;
+  private readonly servers: Server[] = [];
 
   constructor(readonly registry = new Registry()) {
     this.requests = new Counter({
@@ -27,10 +35,18 @@ export class HttpMetrics {
       buckets: LATENCY_BUCKETS,
       registers: [registry],
     });
+    for (const [name, field, help] of SOCKET_GAUGES) {
+      const collect = (): void => {
+        for (const usage of this.servers.flatMap(socketUsages))
+          gauge.labels(usage.path, usage.setting).set(usage[field]);
+      };
+      const gauge = new Gauge({ name, help, labelNames: ["path", "setting"], registers: [registry], collect });
+    }
   }
 
   /** Records every request that a server answers. */
   observe(app: FastifyInstance): void {
+    this.servers.push(app.server);
     app.addHook("onResponse", async (request, reply) => {
       const route = request.routeOptions.url ?? UNMATCHED;
       this.requests.inc({ route, status: reply.statusCode });

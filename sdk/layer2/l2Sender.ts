@@ -1,4 +1,5 @@
 import { getBytes, hexlify, keccak256 } from "ethers";
+import { seatProofText } from "../../protocol/api/seats";
 import type { Leaf, LeafOf, SessionLeaf } from "../../protocol/layer2/ledger/leaves";
 import { leftSeat } from "../../protocol/layer2/transactions/signing";
 import {
@@ -147,11 +148,13 @@ export class L2Sender {
    */
   private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
     const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
+    const takesSeat = kind === "SessionOpen" || kind === "SessionJoin";
+    const seatProof = takesSeat ? await this.signer.signText?.(seatProofText(named.hash)) : undefined;
     const until = performance.now() + this.settings.resendMs;
     let unknown: SdkError | undefined;
     do {
       if (unknown) await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
-      const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
+      const [result] = await this.sequencer.submit([signed], seatProof).catch((cause: unknown) => {
         if (!(cause instanceof SdkError)) throw cause;
         const details = { context: { ...cause.context, ...named }, cause };
         if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503)

@@ -23,6 +23,11 @@ export interface L2Signer {
    * @returns The 64-byte compact signature (EIP-2098).
    */
   sign(transaction: Transaction, leafContext: LeafContext, signerAccount: SignerAccount): Promise<Uint8Array>;
+  /**
+   * Signs a text (EIP-191) without asking the user, and returns the 64-byte signature (EIP-2098) in hex. If a signer has
+   * this, the receipt for taking a seat comes with a seat token.
+   */
+  signText?(text: string): Promise<string>;
 }
 
 /**

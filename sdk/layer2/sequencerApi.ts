@@ -1,6 +1,7 @@
 import { getBytes, hexlify, keccak256 } from "ethers";
 import * as z from "zod";
 import { isHexBytes } from "../../protocol/hex";
+import { SEAT_PROOF_HEADER } from "../../protocol/api/seats";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import type { Loan, OwnerLoans } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
@@ -154,8 +155,8 @@ const RECEIPT = z.object({
  * - `status` shows how close the transaction is to finality. See `ReceiptStatus`.
  * - `batch`, `segment` and `position` locate the transaction: its batch, the part of that batch, and its place there.
  * - `leaves` has the indexes of the leaves that the transaction created, such as a new session.
- * - `seat` comes with the first receipt for opening or joining a session. It has the signer's seat token, which is a
- *   credential, and the session after the transaction.
+ * - `seat` is present if a session was opened or joined with a seat proof. It has the signer's seat token, which is a
+ *   credential, and the current session.
  */
 export type Receipt = z.infer<typeof RECEIPT>;
 
@@ -306,12 +307,14 @@ export class SequencerApi {
   /**
    * Submits signed transactions, which the sequencer executes in the given order.
    *
+   * @param seatProof A signature of `seatProofText`. If the first transaction takes a seat, its receipt then has `seat`.
    * @returns One result per transaction: a receipt if the sequencer stored it durably, or else a rejection with an
    *   `error` code. A rejected transaction does not make this method throw.
    */
-  async submit(transactions: readonly Uint8Array[]): Promise<readonly Submitted[]> {
+  async submit(transactions: readonly Uint8Array[], seatProof?: string): Promise<readonly Submitted[]> {
     const body = JSON.stringify({ transactions: transactions.map((bytes) => hexlify(bytes)) });
-    const { results } = await this.ask("POST", "/rollup/transactions", RESULTS, body);
+    const headers = seatProof === undefined ? {} : { [SEAT_PROOF_HEADER]: seatProof };
+    const { results } = await this.ask("POST", "/rollup/transactions", RESULTS, body, headers);
     if (results.length !== transactions.length) throw new SdkError("SEQUENCER_FAILED", { context: { results } });
     return results.map((result, i) => about(result, { hash: keccak256(transactions[i] as Uint8Array) }));
   }
@@ -528,14 +531,20 @@ export class SequencerApi {
     path: string,
     form: z.ZodType<Value>,
     body?: string,
+    headers?: Record<string, string>,
   ): Promise<Value> {
-    const { status, text } = await this.send(method, path, body);
+    const { status, text } = await this.send(method, path, body, headers);
     return read(path, status, text, form);
   }
 
-  private async send(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
+  private async send(
+    method: "GET" | "POST",
+    path: string,
+    body?: string,
+    headers?: Record<string, string>,
+  ): Promise<FetchResponse> {
     try {
-      return await request(this.fetcher, `${this.baseUrl}${path}`, method, body);
+      return await request(this.fetcher, `${this.baseUrl}${path}`, method, body, headers);
     } catch (cause) {
       throw new SdkError("SEQUENCER_UNAVAILABLE", { context: { baseUrl: this.baseUrl, path }, cause });
     }

@@ -30,9 +30,10 @@ export async function request(
   url: string,
   method: "GET" | "POST",
   body?: string | URLSearchParams,
+  extra: Readonly<Record<string, string>> = {},
 ): Promise<FetchResponse> {
   const type = typeof body === "string" ? "application/json" : "application/x-www-form-urlencoded";
-  const headers: Record<string, string> = body === undefined ? {} : { "content-type": type };
+  const headers: Record<string, string> = body === undefined ? { ...extra } : { "content-type": type, ...extra };
   const timeout = new AbortController();
   const { signal } = timeout;
   // Unlike `AbortSignal.timeout`, this timer ends with the request, so a finished request causes no further work.

@@ -100,14 +100,13 @@ export function addNostrRelay(
 function serveSockets(app: FastifyInstance, relay: NostrRelay, config: NostrConfig, maxBytes: number): SocketServer {
   const connections = new Map<number, ReturnType<NostrRelay["accept"]>>();
   const settings = {
-    ...{ path: NOSTR_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
-    ...{
-      maxConnections: config.connections,
-      capacity: {
-        perClient: config.connectionsPerClient,
-        perAddress: CLIENTS_PER_ADDRESS * config.connectionsPerClient,
-      },
-    },
+    path: NOSTR_PATH,
+    maxBytes,
+    proxies: config.proxies,
+    maxBuffered: MAX_BUFFERED,
+    maxConnections: config.connections,
+    setting: "nostr.connections",
+    capacity: { perClient: config.connectionsPerClient, perAddress: CLIENTS_PER_ADDRESS * config.connectionsPerClient },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
     opened(client, source, { headers }) {

@@ -1,7 +1,7 @@
 /** The default of `proxy.connections`. The shares below are given for this total. */
 export const DEFAULT_CONNECTIONS = 9_000;
 /** Each destination's share of the connections. They add up to less than the total. */
-const SHARES = { webRequests: 2_500, webSockets: 3_500, seatSockets: 2_500 } as const;
+export const SHARES = { webRequests: 2_500, webSockets: 3_500, seatSockets: 2_500 } as const;
 /** The connections that are reserved for ACME challenges, redirects and metrics. */
 const RESERVED = 300;
 /** The connections that are reserved for this machine's services, if they reach the leader through the proxy. */

@@ -56,6 +56,8 @@ export class Quests {
   private readonly mutex = new Mutex();
   private readonly quests: ReadCache<Quest | undefined>;
   private readonly gas: RewardGas;
+  /** The hash of the batch at which all seats were last examined. A game can end only in a new batch. */
+  private examined: string | undefined;
 
   constructor(private readonly deps: SponsorDeps) {
     this.quests = new ReadCache(QUEST_CACHE_MS, deps.clock);
@@ -142,6 +144,8 @@ export class Quests {
       .values(seat)
       .onConflict((each) => each.doNothing())
       .execute();
+    // The game may have ended in a batch that was examined during this request.
+    this.examined = undefined;
   }
 
   async progress(owner: string): Promise<readonly QuestProgress[]> {
@@ -163,22 +167,33 @@ export class Quests {
   /** Counts the games that have ended, and claims the completed quests whose batches are final. */
   async step(signal: AbortSignal): Promise<void> {
     const { db, runner, clock } = this.deps;
-    const now = BigInt(clock.now());
-    for (const table of ["sponsor_seats", "sponsor_questers"] as const)
-      await db.deleteFrom(table).where("until", "<", now).execute();
-    const seats = await db.selectFrom("sponsor_seats").selectAll().execute();
-    const seen = await runner.between((node) => ({
-      final: node.replica.final.batch.number,
-      ended: seats.flatMap((seat) => endOf(node, seat) ?? []),
-    }));
+    const seen = await runner.between(({ replica }) => ({ hash: replica.at.hash, final: replica.final.batch.number }));
     if (seen === undefined) return;
+    const now = BigInt(clock.now());
     // If the rules contract fails for one table, the other tables must still get their proofs and claims.
     const failures: unknown[] = [];
-    for (const ended of seen.ended) await this.count(ended, signal).catch((error: unknown) => failures.push(error));
+    const fail = (error: unknown): void => {
+      failures.push(error);
+      this.examined = undefined;
+    };
+    if (this.examined !== seen.hash) {
+      this.examined = seen.hash;
+      await this.countEnded(now, fail, signal).catch(fail);
+    }
     const due = db.selectFrom("sponsor_questers").selectAll().where("batch", ">", 0n).where("batch", "<=", seen.final);
     const rows = await due.where("retry_at", "<=", now).orderBy("retry_at").limit(AT_ONCE).execute();
     await settleAll(rows.map((row) => this.claim(row, signal)));
     if (failures.length > 0) throw failures[0];
+  }
+
+  private async countEnded(now: bigint, fail: (error: unknown) => void, signal: AbortSignal): Promise<void> {
+    const { db, runner } = this.deps;
+    for (const table of ["sponsor_seats", "sponsor_questers"] as const)
+      await db.deleteFrom(table).where("until", "<", now).execute();
+    const seats = await db.selectFrom("sponsor_seats").selectAll().execute();
+    const ended = await runner.between((node) => seats.flatMap((seat) => endOf(node, seat) ?? []));
+    if (ended === undefined) this.examined = undefined;
+    for (const each of ended ?? []) await this.count(each, signal).catch(fail);
   }
 
   private async count(ended: NonNullable<ReturnType<typeof endOf>>, signal: AbortSignal): Promise<void> {

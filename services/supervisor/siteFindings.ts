@@ -17,6 +17,7 @@ import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
+import { limitFindings } from "./limitFindings";
 import { peerFindings } from "./peerFindings";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
@@ -205,6 +206,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
   return [
     ...(await (report === undefined ? machineFindings(site) : serviceFindings(site, report))),
     ...(await peerFindings(site)),
+    ...(await limitFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
     await quorumFinding(site, signal),

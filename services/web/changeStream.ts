@@ -162,7 +162,13 @@ export function addChangeStream(
   const { opened, received, closed } = stream.subscriptions((connection, text) => sockets.send([connection], text));
   const sockets: SocketServer = new SocketServer(
     app.server,
-    { path: CHANGES_PATH, maxBytes: MAX_TOPICS_BYTES, proxies: config.proxies, maxConnections: config.sockets },
+    {
+      path: CHANGES_PATH,
+      maxBytes: MAX_TOPICS_BYTES,
+      proxies: config.proxies,
+      maxConnections: config.sockets,
+      setting: "web.sockets",
+    },
     { opened, received: async (connection, _client, text) => received(connection, JSON.parse(text)), closed },
   );
   app.addHook("preClose", async () => {

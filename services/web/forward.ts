@@ -18,6 +18,7 @@ const LAST_STATUS = 599;
 
 /**
  * The only request headers that are forwarded, so that a visitor's cookies and credentials never leave this process.
+ * Without `seat-proof`, a receipt has no seat token, which would be useless on a site without a seat lane.
  */
 const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
 
@@ -48,7 +49,7 @@ const RESPONSE_HEADERS = Object.entries({
   "retry-after": /^\d{1,4}$/,
   link: /^<\?[\w=&%]*>; rel="next"$/,
   "access-control-allow-origin": /^\*$/,
-  "access-control-allow-headers": /^((\*|authorization|content-type)(, ?|$)){1,3}$/,
+  "access-control-allow-headers": /^((\*|authorization|content-type|seat-proof)(, ?|$)){1,3}$/,
   "access-control-allow-methods": /^\*$/,
 });
 

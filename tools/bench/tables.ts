@@ -15,16 +15,19 @@ import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";
 import { NATIVE_PACKAGES } from "../build/nativePackages";
-import { busyMillis, cpuMillisOf } from "./processTree";
-import { record } from "./record";
+import { busyMillis, cpuMillisOf, residentMegabytes } from "./processTree";
+import { record, recorded } from "./record";
 import { GAME_TRANSACTIONS } from "./tables/game";
 import type { Players, PlayersOptions } from "./tables/players";
 import { measureYardstick, type CpuCost } from "./tables/yardstick";
 
 // Plays many simultaneous games of tic-tac-toe at a site, and compares the site's CPU time with that of a minimal
-// server. The players, the site and the chains all run on this machine. Only a run with the default options is saved.
+// server. The players, the site and the chains all run on this machine. A run with the default options is saved.
+// A later run with more tables raises the saved `mostTables` if its moves are fast enough.
 
 const DEFAULTS = { tables: 1_000, "sdk-tables": 20 };
+/** The 95th percentile below which a machine counts as carrying its tables. */
+const CARRIED_P95_MS = 250;
 const DIRECTORY = resolve(__dirname, "../../.data/bench-tables");
 /** The batch age of a public site. */
 const BATCH_AGE_MS = 15_000;
@@ -80,6 +83,11 @@ class Benchmark {
     };
   }
 
+  /** Returns the resident memory of all services, in megabytes. */
+  memory(): number {
+    return Math.round(sum(Object.values(this.pids).map(residentMegabytes)));
+  }
+
   async idle(): Promise<Usage> {
     const samples: Usage[] = [];
     while (samples.length < IDLE.samples) samples.push(await this.measure(() => delay(IDLE.ms)));
@@ -126,6 +134,7 @@ function costOf(phase: Usage, idle: Usage, units: number): Record<string, number
 }
 
 async function measureSite(benchmark: Benchmark, api: SequencerApi, funded: Promise<void>) {
+  const idleMemoryMegabytes = benchmark.memory();
   const signUps = await benchmark.run("signUp");
   // The speed of a shared machine drifts, so the yardstick is measured both before and after the site.
   const before = await measureYardstick(DIRECTORY);
@@ -135,6 +144,7 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi, funded: Prom
   const setup = await api.info();
   await benchmark.run("warmUp");
   const games = await benchmark.run("measure");
+  const memoryMegabytes = benchmark.memory();
   const { result: stopped } = await benchmark.run("stop");
   await benchmark.posted();
   await delay(EXECUTED_MS);
@@ -157,6 +167,8 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi, funded: Prom
     siteCores: rounded(sum(Object.values(games.services)) / games.elapsed),
     playerCores: rounded(games.players / games.elapsed),
     idleSiteCores: rounded(sum(Object.values(idle.services)) / idle.elapsed),
+    memoryMegabytes,
+    idleMemoryMegabytes,
     gameCpuMsByService: Object.fromEntries(byService),
     signUpCpuMs: rounded(sum(Object.values(costOf(signUps, idle, signUps.result)))),
     postingGasPerGame: Math.round((GAME_TRANSACTIONS * postingGas) / transactions),
@@ -196,7 +208,10 @@ async function runSite(tables: number, sdkTables: number) {
     // Validators run on other machines, and fast tables do not wait for them.
     hasRelayers: false,
     // Each player has one WebSocket at the web server, and the lobby keeps a tenth of its limit free.
-    settings: { sequencer: { batch: { ageMs: BATCH_AGE_MS } }, web: { sockets: 3 * tables + 100 } },
+    settings: {
+      sequencer: { batch: { ageMs: BATCH_AGE_MS }, seatSockets: 3 * tables + 100 },
+      web: { sockets: 3 * tables + 100 },
+    },
     onProgress: console.log,
     artifacts: async () => buildArtifacts(),
   });
@@ -233,7 +248,10 @@ async function main(): Promise<void> {
     ...figures,
   };
   console.log(results);
-  if (process.argv.length === 2) record("tables", results);
+  const isCarried = results.moveP95Ms < CARRIED_P95_MS && results.lostMoves === 0;
+  const saved = recorded("tables");
+  if (process.argv.length === 2) record("tables", { ...results, mostTables: isCarried ? tables : 0 });
+  else if (isCarried && tables > Number(saved.mostTables)) record("tables", { ...saved, mostTables: tables });
 }
 
 void main().then(() => process.exit(0));

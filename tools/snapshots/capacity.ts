@@ -4,6 +4,8 @@ import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { WHOLE_CLOCK } from "../../relayer/layer2/sequencer/quotas/costs";
 import { MAX_IN_SEGMENT } from "../../protocol/layer2/batches/meter";
+import { DEFAULT_CONNECTIONS, SHARES } from "../../services/proxy/haproxyConfig";
+import { NEARLY_REACHED } from "../../services/supervisor/limitFindings";
 import { recorded } from "../bench/record";
 import { GAME_SECONDS, GAME_TRANSACTIONS } from "../bench/tables/game";
 import { code } from "../docs/blocks";
@@ -25,6 +27,10 @@ const TABLES = z.object({
   gameCpuRatio: number,
   moveCpuRatio: number,
   postingGasPerGame: number,
+  mostTables: number,
+  idleSiteCores: number,
+  memoryMegabytes: number,
+  idleMemoryMegabytes: number,
 });
 const SEGMENT = z.object({ micros: number, work: number });
 const LAYER2 = z.looseObject({
@@ -40,6 +46,8 @@ type Layer2 = z.output<typeof LAYER2>;
 const exact = (value: number | bigint): string => value.toLocaleString("en-US");
 /** Formats a figure with two significant digits, which is as precise as the benchmarks are. */
 const rough = (value: number): string => value.toLocaleString("en-US", { maximumSignificantDigits: 2 });
+
+const benchOf = (tables: number): string => `npm run bench -- tables --tables ${tables}`;
 
 /** Updates or checks the capacity figures in the documentation. Returns true if they were current. */
 export function snapshotCapacity(check: boolean): boolean {
@@ -58,6 +66,7 @@ export function capacityPages(): ReadonlyMap<string, string> {
     rollup: rollupTable(layer2),
     games: gamesTable(layer2),
     site: siteTable(tables),
+    full: fullSiteTable(tables, layer2),
     scale: scaleTable(tables, layer2),
     rates: ratesTable(),
     follower: followerTables(layer2),
@@ -66,11 +75,12 @@ export function capacityPages(): ReadonlyMap<string, string> {
   return new Map(pages.map((page) => [page, withParts(page, parts)]));
 }
 
-function summaryOf({ tables, moveP95Ms }: Tables, { seatedPlayers }: Layer2): string {
+function summaryOf({ tables, moveP95Ms, mostTables }: Tables, { seatedPlayers }: Layer2): string {
   return [
     `One rollup carries about ${rough(seatedPlayers)} seated tic-tac-toe players (\`npm run bench -- layer2\`).`,
     `With ${exact(tables)} games in progress, 95% of moves reach the opponent within ${exact(moveP95Ms)} ms`,
     "(`npm run bench -- tables`).",
+    `Two cores carry ${exact(mostTables)} games with that delay below 250 ms (\`${benchOf(mostTables)}\`).`,
   ].join("\n");
 }
 
@@ -109,8 +119,28 @@ function siteTable(results: Tables): string {
     ["CPU that all processes use together", `${results.machineCores} cores`],
     ["CPU time per game, against a minimal server", `${gameCpuRatio} times`],
     ["CPU time per move, against a minimal server", `${moveCpuRatio} times`],
+    ["Memory that the site uses", `${exact(results.memoryMegabytes)} MB`],
+    ["Most seated players with a 95th percentile below 250 ms", exact(2 * results.mostTables)],
   ];
   return alignedTable(["Measurement", "Result"], rows);
+}
+
+/** Scales a site to a full rollup. Each figure leaves the margin below which `doctor` does not warn. */
+function fullSiteTable(results: Tables, { seatedPlayers }: Layer2): string {
+  const { tables, siteCores, idleSiteCores, memoryMegabytes, idleMemoryMegabytes } = results;
+  const scaled = (idle: number, loaded: number): number => idle + ((loaded - idle) * seatedPlayers) / (2 * tables);
+  const roundUp = (value: number, step: number): number => step * Math.ceil(value / step);
+  const sockets = roundUp(seatedPlayers / NEARLY_REACHED, 500);
+  const connections = roundUp((sockets * DEFAULT_CONNECTIONS) / SHARES.seatSockets, 1_000);
+  const rows = [
+    [code("sequencer.seatSockets"), exact(sockets)],
+    [code("web.sockets"), exact(sockets)],
+    [code("nostr.connections"), exact(sockets)],
+    [code("proxy.connections"), exact(connections)],
+    ["Cores", exact(roundUp(scaled(idleSiteCores, siteCores) / NEARLY_REACHED, 1))],
+    ["Memory", `${roundUp(scaled(idleMemoryMegabytes, memoryMegabytes) / NEARLY_REACHED / 1_024, 1)} GB`],
+  ];
+  return alignedTable([`For ${rough(seatedPlayers)} seated players`, "At least"], rows);
 }
 
 function scaleTable({ postingGasPerGame }: Tables, { seatedPlayers }: Layer2): string {

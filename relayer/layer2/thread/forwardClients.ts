@@ -16,8 +16,8 @@ import { PublicQueue } from "./publicQueue";
 const [SEAT_PER_SECOND, SEAT_BURST] = [20, 40];
 /** What a request costs its seat if the thread answers `WRONG_SEAT`. This keeps the tokens of past games cheap. */
 const WRONG_SEAT_COST = 2 * SEAT_BURST;
-/** The maximum number of WebSockets in the seat lane, in total and for one seat. */
-const [MAX_SEAT_SOCKETS, SOCKETS_PER_SEAT] = [4_000, 4];
+/** The maximum number of WebSockets of one seat. */
+const SOCKETS_PER_SEAT = 4;
 /** The unsent bytes that one seat's WebSocket may hold, which is enough for many copies of a table. */
 const MAX_SEAT_BUFFERED = 32_768;
 /** A client pings after five idle seconds, or after a minute in a browser tab that is hidden. */
@@ -35,7 +35,7 @@ const SEAT_RATE_LIMITED: ForwardedResponse = {
 export function forwardClients(
   app: FastifyInstance,
   thread: Pick<Layer2Thread, "ask" | "link">,
-  proxies: readonly string[],
+  { proxies, seatSockets }: { readonly proxies: readonly string[]; readonly seatSockets: number },
   clock: Pick<Clock, "monotonic">,
 ): SocketServer {
   const queue = new PublicQueue(() => thread.ask("catchUp"));
@@ -60,7 +60,8 @@ export function forwardClients(
   const lane: SocketLane = {
     identify: (request, client) => seatOf(app.server, request, client),
     maxBytes: MAX_SEAT_BYTES,
-    maxConnections: MAX_SEAT_SOCKETS,
+    maxConnections: seatSockets,
+    setting: "sequencer.seatSockets",
     perClient: SOCKETS_PER_SEAT,
     maxBuffered: MAX_SEAT_BUFFERED,
     maxIdleMs: MAX_SEAT_IDLE_MS,

@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { SEAT_PROOF_HEADER } from "../../../protocol/api/seats";
 import { TOKEN_PARAMETER } from "../../../protocol/api/tokens";
 import type { Client } from "../../../runtime/http/client";
 import { ClientCounter } from "../../../runtime/http/clientLimits";
@@ -34,10 +35,10 @@ export function forwardRequests(
     const bytes = body?.length ?? 0;
     if (isSeat(sender.id) && bytes > MAX_SEAT_BYTES)
       throw new HttpError(413, "OVERSIZED", `A request with a seat token can have at most ${MAX_SEAT_BYTES} bytes.`);
+    const contentType = request.headers["content-type"];
+    const seatProof = request.headers[SEAT_PROOF_HEADER]?.toString();
     const done = countWaiting(isSeat(sender.id) ? seats : clients, sender, 1 + Math.floor(bytes / UNIT_BYTES));
-    const response = await ask({ method, url, sender, contentType: request.headers["content-type"], body })
-      .catch(restarting)
-      .finally(done);
+    const response = await ask({ method, url, sender, contentType, seatProof, body }).catch(restarting).finally(done);
     return reply.status(response.status).type("application/json; charset=utf-8").send(response.body);
   };
   enableCors(api);

@@ -129,7 +129,13 @@ export function addLobby(
   };
   const sockets: SocketServer = new SocketServer(
     app.server,
-    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies, maxConnections: config.sockets },
+    {
+      path: LOBBY_PATH,
+      maxBytes: MAX_BYTES,
+      proxies: config.proxies,
+      maxConnections: config.sockets,
+      setting: "web.sockets",
+    },
     { opened, received, closed },
   );
   const timer = setInterval(() => {

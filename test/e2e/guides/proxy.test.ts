@@ -18,6 +18,7 @@ import { Tokens } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
 import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
+import { findingsOfLimits } from "../../../services/supervisor/limitFindings";
 import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../support/until";
@@ -238,6 +239,14 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     await Promise.all(sockets.filter(({ name }) => name === "web2").map(({ closed }) => closed));
     for (const [at, name] of (await namesFor("/api/games")).entries())
       expect(name).to.be.oneOf(names[at] === "web2" ? ["web1", "web3"] : [names[at]]);
+  });
+
+  it("shows doctor how many of its WebSockets have been in use", async () => {
+    await Promise.all(ADDRESSES.map((address) => socketAt(`${proxy.origin}/lobby`, address)));
+    const [finding] = findingsOfLimits(await proxy.metrics());
+    expect(finding?.detail).to.match(
+      new RegExp(`^up to ${ADDRESSES.length} of the \\d+ that proxy.connections allows`),
+    );
   });
 
   it("keeps everybody in one lobby and one relay, also when the first machine returns", async () => {

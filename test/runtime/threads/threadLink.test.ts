@@ -31,6 +31,21 @@ describe("A link between threads", () => {
     expect(await slow).to.equal(1n);
   });
 
+  it("sends the batched calls of one turn in one message, and keeps their order with other calls", async () => {
+    const calls: string[] = [];
+    const note = (text: string): string => (calls.push(text), text);
+    const batching = { names: ["often"] };
+    const near = new ThreadLink<Record<"often" | "rarely", typeof note>>(channel.port1, {}, batching);
+    new ThreadLink(channel.port2, { often: note, rarely: note }, batching);
+    let messages = 0;
+    channel.port2.on("message", () => (messages += 1));
+    expect(await Promise.all([near.ask("often", "a"), near.ask("often", "b")])).to.deep.equal(["a", "b"]);
+    expect(messages).to.equal(1);
+    near.tell("often", "c");
+    await near.ask("rarely", "d");
+    expect(calls).to.deep.equal(["a", "b", "c", "d"]);
+  });
+
   it("keeps class, code, context and causes of an error", async () => {
     const options = { retriable: true, alert: true, context: { number: 7n } };
     const { near } = linked({

@@ -159,6 +159,14 @@ describe("The messages of a game that is played with the SDK", () => {
   );
 
   it(
+    "include one request for each player, whose response has the seat token",
+    withSite(async ({ play }) => {
+      await play();
+      expect(await play()).to.include({ requests: 2 });
+    }),
+  );
+
+  it(
     "grow by at most a fifth if every response is delayed by three seconds",
     withSite(async ({ network, play }) => {
       await play();

@@ -66,6 +66,15 @@ describe("The sponsor's quests on PostgreSQL", () => {
       { ...sponsorSettings.parse({}), stake: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 },
       clock,
     );
+    const node = { batch: 0, leafReads: 0 };
+    /** Runs a read against a replica without finished tables, and answers a search for those with `world.ended`. */
+    const between = async (read: (follower: object) => unknown) => {
+      const ledger = { committedLeaf: () => void (node.leafReads += 1) };
+      const result = read({
+        replica: { ledger, at: { hash: `${node.batch}` }, final: { batch: { number: world.final } } },
+      });
+      return Array.isArray(result) ? world.ended.splice(0) : result;
+    };
     const quests = new Quests({
       ...{
         db,
@@ -76,7 +85,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
       },
       budget,
       account: { send, view, forVisitor, balanceOf, costOf: async (gas: bigint) => gas * GWEI },
-      runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
+      runner: { between },
     } as unknown as SponsorDeps);
     const sit = (leaf: number, client = `${leaf}`) =>
       quests.request(1n, leaf, 0, { id: client, address: client }, signal);
@@ -96,7 +105,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
       });
     };
     const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
-    return { world, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
+    return { world, node, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
 
   it("count no game against a bot [BOTS-6]", async () => {
@@ -177,6 +186,23 @@ describe("The sponsor's quests on PostgreSQL", () => {
     world.now += DAY_MS;
     await step();
     expect(claims()).to.deep.equal([1]);
+  });
+
+  it("examine the tracked seats only after a new batch or a new seat", async () => {
+    const { node, sit, step } = scene();
+    const readsOfStep = async (): Promise<number> => {
+      node.leafReads = 0;
+      await step();
+      return node.leafReads;
+    };
+    await sit(100);
+    expect(await readsOfStep()).to.equal(1);
+    expect(await readsOfStep()).to.equal(0);
+    await sit(200);
+    expect(await readsOfStep()).to.equal(2);
+    node.batch += 1;
+    expect(await readsOfStep()).to.equal(2);
+    expect(await readsOfStep()).to.equal(0);
   });
 
   it("keep a game of the 89th day until it is final", async () => {

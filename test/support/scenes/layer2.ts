@@ -142,6 +142,7 @@ const configOf = (directory: string) =>
     quotas: { signerPercent: 2, ipPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set<bigint>() },
     fastStakes: new Map([[0, 10n ** 16n]]),
     perClient: 10_000,
+    seatSockets: 4_000,
     threads: 1,
     gasMarginPercent: 50,
     kzgThreads: 1,

@@ -53,7 +53,7 @@ export class SeatScene {
     const ask = (name: keyof ThreadCalls, ...given: never[]) => (calls[name] as (...all: never[]) => never)(...given);
     const link = { ask, tell: ask } as unknown as NonNullable<Parameters<typeof forwardClients>[1]["link"]>;
     front.get("/rollup/entries", async () => []);
-    const sockets = forwardClients(front, { ask: link.ask, link }, [], systemClock);
+    const sockets = forwardClients(front, { ask: link.ask, link }, { proxies: [], seatSockets: 4_000 }, systemClock);
     this.origin = await front.listen({ host: "127.0.0.1", port: 0 });
     return () => front.close();
   }

@@ -1,8 +1,9 @@
 import type { FastifyInstance } from "fastify";
+import { SEAT_PROOF_HEADER } from "../../../../protocol/api/seats";
 
 const HEADERS = {
   "access-control-allow-origin": "*",
-  "access-control-allow-headers": "content-type, authorization",
+  "access-control-allow-headers": `content-type, authorization, ${SEAT_PROOF_HEADER}`,
   "cache-control": "no-store",
 };
 /** How long a browser may cache a preflight response, in seconds. Chromium allows no more than this. */

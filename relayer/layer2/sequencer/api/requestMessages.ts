@@ -78,11 +78,15 @@ export const signedLoan = z
     "Set either borrower or gameId, and set the other to zero.",
   );
 
+const compactSignature = hex.refine(({ length }) => length === 64, "Expected a compact signature of 64 bytes");
+
+export const seatProof = z.object({ seatProof: compactSignature });
+
 export const seatRequest = z.strictObject({
   index: z.int("Expected a leaf index").nonnegative().max(0xffff_ffff),
   opening: decimal,
   until: z.int("Expected a time in Unix seconds"),
-  signature: hex.refine(({ length }) => length === 64, "Expected a compact signature of 64 bytes"),
+  signature: compactSignature,
 });
 
 export const batchParams = z.strictObject({ number: uint64 });

@@ -10,6 +10,8 @@ export interface ForwardedRequest {
   /** The sender. Its `id` is the subject of its client token or seat token, which the main thread has verified. */
   readonly sender: Client;
   readonly contentType: string | undefined;
+  /** The value of `SEAT_PROOF_HEADER`. */
+  readonly seatProof?: string | undefined;
   readonly body: Uint8Array | undefined;
 }
 
@@ -20,8 +22,7 @@ export interface ForwardedResponse {
 }
 
 /** What a route is given. Only `sender` has been validated. */
-export interface RouteRequest {
-  readonly sender: Client;
+export interface RouteRequest extends Pick<ForwardedRequest, "sender" | "seatProof"> {
   readonly params: unknown;
   readonly query: unknown;
   /** The parsed JSON, or the bytes if the content type is `application/octet-stream`. */
@@ -59,13 +60,13 @@ export class Router {
 
   /** Runs the route of a request. It never rejects. */
   async respond(request: ForwardedRequest): Promise<ForwardedResponse> {
-    const { method, url, sender } = request;
+    const { method, url, sender, seatProof } = request;
     try {
       const found = this.routes.find(method, url);
       const route = found?.store as Route | null | undefined;
       if (!found || !route) throw notFound("NOT_FOUND", `No route matches ${method} ${url}`);
       const body = parseBody(request, route.maxBytes);
-      const value = await route.handler({ sender, params: found.params, query: found.searchParams, body });
+      const value = await route.handler({ sender, seatProof, params: found.params, query: found.searchParams, body });
       return { status: 200, body: JSON.stringify(value) };
     } catch (cause) {
       const error = httpErrorOf(cause, this.log);

@@ -1,7 +1,6 @@
 import { getBytes, hashMessage } from "ethers";
 import { SEATS_PATH, SEAT_REQUEST_SECONDS, SEAT_TOKEN_SECONDS, seatRequestText } from "../../../../protocol/api/seats";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
-import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Tokens } from "../../../../runtime/http/tokens";
 import type { Clock } from "../../../../runtime/ports";
@@ -16,7 +15,7 @@ import type { SubmissionRate } from "./submissionRate";
 import type { Router } from "./router";
 
 /** The number of transactions that a signed request counts as, because its signer is recovered in this thread. */
-const REQUEST_COST = 10;
+export const SEAT_REQUEST_COST = 10;
 
 export interface SeatRoutesDeps {
   readonly chainId: bigint;
@@ -32,17 +31,19 @@ function issueSeat(state: PendingState, tokens: Tokens, subject: string | undefi
   return { token: tokens.issue(subject, SEAT_TOKEN_SECONDS), session: sessionJson(state, tableIndexOf(subject)) };
 }
 
-/**
- * Returns a seat token and the session for the key that has just signed a `SessionOpen` or `SessionJoin`. Send it only
- * to the first sender of the transaction, because anyone can submit a posted transaction again.
- */
-export function seatAfter(state: PendingState, tokens: Tokens, transaction: Transaction, { leaves }: Receipt) {
-  const candidates = transaction.kind === "SessionJoin" ? [transaction.session] : leaves;
-  const index = candidates.find((each) => state.leaf(each)?.kind === "Session");
-  const session = index === undefined ? undefined : state.leaf(index);
-  const key = signingOf(state, transaction)?.address;
-  if (index === undefined || session?.kind !== "Session" || key === undefined) return undefined;
-  return issueSeat(state, tokens, seatSubject(index, session.opening, key));
+/** Returns a key's seat token and the session, for the table that an acknowledged transaction has opened or joined. */
+export function seatAfter(
+  state: PendingState,
+  tokens: Tokens,
+  key: Uint8Array,
+  transaction: Transaction,
+  { leaves }: Receipt,
+) {
+  for (const index of transaction.kind === "SessionJoin" ? [transaction.session] : leaves) {
+    const session = state.leaf(index);
+    if (session?.kind === "Session") return issueSeat(state, tokens, seatSubject(index, session.opening, key));
+  }
+  return undefined;
 }
 
 /** Registers the route that issues a seat token for a signed request, and renews one without a signature. */
@@ -54,7 +55,7 @@ export function seatRoutes(api: Router, deps: SeatRoutesDeps, rate: SubmissionRa
     let subject: string | undefined = sender.id;
     if (!isSeat(sender.id)) {
       const { signature, ...asked } = parseRequest(seatRequest, request.body);
-      rate.require(sender, REQUEST_COST);
+      rate.require(sender, SEAT_REQUEST_COST);
       const now = Math.floor(seats.clock.now() / 1_000);
       if (asked.until <= now || asked.until > now + SEAT_REQUEST_SECONDS) {
         const message = `until: Expected a time within ${SEAT_REQUEST_SECONDS} seconds after now.`;

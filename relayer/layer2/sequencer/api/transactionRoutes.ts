@@ -1,12 +1,16 @@
-import { readSigned, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { getBytes, hashMessage } from "ethers";
+import { seatProofText } from "../../../../protocol/api/seats";
+import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Tokens } from "../../../../runtime/http/tokens";
+import { toJson } from "../../../../runtime/json";
+import type { SubmissionResult } from "../intake/intake";
 import type { Sequencer } from "../sequencer";
 import { receiptJson, resultJson } from "./apiJson";
-import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
+import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, seatProof, submission } from "./requestMessages";
 import { requireScope } from "./seatLane";
-import { seatAfter } from "./seatRoutes";
+import { SEAT_REQUEST_COST, seatAfter } from "./seatRoutes";
 import { stateOf } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 import type { Router } from "./router";
@@ -24,6 +28,19 @@ export function transactionRoutes(
   const { intake, receipts, progress } = sequencer;
   const statusOf = progress.statusOf.bind(progress);
 
+  /** Returns the seat token and the session for the signer of a proof, if that key sits at the transaction's table. */
+  const seatFor = async (proof: Uint8Array, bytes: Uint8Array | undefined, result: SubmissionResult | undefined) => {
+    const { state } = sequencer;
+    const transaction = bytes && readSigned(new WireReader(bytes))?.transaction;
+    if (!tokens || !state || !transaction || !result || !("receipt" in result)) return undefined;
+    const digest = getBytes(hashMessage(seatProofText(toJson(result.receipt.hash))));
+    const key = intake.signerOf(digest, proof);
+    const seat = key && seatAfter(state, tokens, key, transaction, result.receipt);
+    // The session may show later transactions.
+    await state.durable();
+    return seat;
+  };
+
   api.post("/rollup/transactions", MAX_REQUEST_BYTES, async (request) => {
     const { body } = request;
     const sender = request.sender;
@@ -34,16 +51,12 @@ export function transactionRoutes(
     }
     requireScope(stateOf(sequencer), sender.id, transactions);
     rate.require(sender, transactions.length);
-    const sitting = newSitting(transactions, intake);
+    const proof = request.seatProof === undefined ? undefined : parseRequest(seatProof, request).seatProof;
+    if (proof !== undefined) rate.require(sender, SEAT_REQUEST_COST);
     const results = await intake.submit(sender.address, transactions, sender.id);
-    const [first] = results;
-    const { state } = sequencer;
-    const seat =
-      state && tokens && sitting && first && "receipt" in first && seatAfter(state, tokens, sitting, first.receipt);
-    if (!seat) return { results: results.map((result) => resultJson(result, statusOf)) };
-    // The session may show later transactions.
-    await state.durable();
-    return { results: [{ seat, ...(resultJson(first, statusOf) as object) }] };
+    const [first, ...others] = results.map((result) => resultJson(result, statusOf));
+    const seat = proof && (await seatFor(proof, transactions[0], results[0]));
+    return { results: [seat ? { seat, ...(first as object) } : first, ...others] };
   });
 
   api.get("/rollup/transactions/:hash", async (request) => {
@@ -56,15 +69,6 @@ export function transactionRoutes(
       "No receipt was found. The transaction was never accepted, or its receipt is too old to be stored.",
     );
   });
-}
-
-/** Returns the only transaction of a submission, if it takes a seat and has never been acknowledged. */
-function newSitting(transactions: readonly Uint8Array[], intake: Sequencer["intake"]): Transaction | undefined {
-  const [bytes] = transactions;
-  if (bytes === undefined || transactions.length > 1) return undefined;
-  const transaction = readSigned(new WireReader(bytes))?.transaction;
-  const takesSeat = transaction?.kind === "SessionOpen" || transaction?.kind === "SessionJoin";
-  return takesSeat && !intake.hasReceipt(bytes) ? transaction : undefined;
 }
 
 /** Splits concatenated signed transactions. */
