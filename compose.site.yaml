@@ -40,7 +40,7 @@ services:
     cap_drop: [ALL]
     cap_add: [NET_BIND_SERVICE]
     ulimits:
-      nofile: 65536
+      nofile: 1048576
     # The proxy faces the internet, so it gets none of the keystores.
     volumes:
       - ./site.yaml:/config/site.yaml:ro

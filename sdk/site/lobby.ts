@@ -1,8 +1,9 @@
 import { BOTS_PATH } from "../../protocol/api/bots";
 import { SIT_MS, START_SECONDS, ticketMessage, type FromLobby, type MatchmakingTicket } from "../../protocol/api/lobby";
+import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
-import { parseGame, parseSession, type L2Session, type Receipt } from "../layer2/sequencerApi";
+import { SequencerApi, parseGame, parseSession, type L2Session, type Receipt } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
@@ -274,11 +275,21 @@ class Seat {
    * Reads a session with retries, so that a single failed request does not cause the player to abandon a running game.
    */
   private async read(table: SessionId, attempt = 1): Promise<L2Session | undefined> {
+    const seen = await this.readInLane(table).catch(() => undefined);
+    if (seen !== undefined) return seen;
     return this.seeking.player.api.session(table).catch(async (error: unknown) => {
       if (attempt === READ_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       return this.read(table, attempt + 1);
     });
+  }
+
+  /** Reads a session with the seat token, because an opponent could flood the public routes once the clock runs. */
+  private async readInLane(table: SessionId): Promise<L2Session | undefined> {
+    const { origin, fetcher } = this.seeking.server;
+    if (this.issued === undefined) return undefined;
+    const query = `?${TOKEN_PARAMETER}=${encodeURIComponent(this.issued.token)}`;
+    return new SequencerApi(origin, (url, init) => fetcher(url + query, init)).session(table);
   }
 
   /**

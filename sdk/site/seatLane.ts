@@ -140,7 +140,7 @@ export class SeatLane {
     // After a failure, the table keeps working without a new token, and the request is repeated.
     const response = await requestSeat(server.origin, this.overHttp, player, session, this.skew).catch(() => undefined);
     if (response?.now !== undefined) this.skew = response.now - Date.now() / 1_000;
-    if (response?.seat !== undefined && this.timer !== undefined) return this.keep(response.seat.token);
+    if (response?.token !== undefined && this.timer !== undefined) return this.keep(response.token);
     this.askAt = Date.now() + (response?.status === 404 ? RENEW_MS : RETRY_MS / 2);
   }
 

@@ -1,10 +1,10 @@
 import { SEATS_PATH, SEAT_REQUEST_SECONDS, seatRequestText } from "../../protocol/api/seats";
-import { parseSession, type L2Session } from "../layer2/sequencerApi";
+import type { L2Session } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { request, type Fetch } from "../transport/fetch";
 import type { PlayerAccount } from "./playerAccount";
 
-/** A seat token, together with the session as the sequencer reported it when it issued the token. */
+/** A seat token, together with the session as it was when the game had started. */
 export interface ConfirmedSeat {
   /** The address of the session key that the token is for, in lower case. */
   readonly key: string;
@@ -20,7 +20,7 @@ export interface FoundTable extends SessionId {
 
 interface SeatResponse {
   readonly status: number;
-  readonly seat: ConfirmedSeat | undefined;
+  readonly token: string | undefined;
   /** The sequencer's Unix time, if it rejected the request's expiry. */
   readonly now: number | undefined;
 }
@@ -32,7 +32,7 @@ interface SeatResponse {
 export async function requestSeat(
   origin: string,
   fetcher: Fetch,
-  { key, venue, signText }: Pick<PlayerAccount, "key" | "venue" | "signText">,
+  { venue, signText }: Pick<PlayerAccount, "venue" | "signText">,
   { index, opening }: SessionId,
   skew = 0,
 ): Promise<SeatResponse> {
@@ -40,13 +40,11 @@ export async function requestSeat(
   const signature = await signText(seatRequestText(venue, { index, opening, until }));
   const body = JSON.stringify({ index, opening: `${opening}`, until, signature });
   const { status, text } = await request(fetcher, origin + SEATS_PATH, "POST", body);
-  if (status === 404) return { status, seat: undefined, now: undefined };
-  const { token, now, ...others } = JSON.parse(text) as Partial<Record<"token" | "now" | "session", unknown>>;
-  const session = parseSession(others.session);
-  const isIssued = typeof token === "string" && session?.index === index && session.opening === opening;
+  if (status === 404) return { status, token: undefined, now: undefined };
+  const { token, now } = JSON.parse(text) as Partial<Record<"token" | "now", unknown>>;
   return {
     status,
-    seat: isIssued ? { key, token, session } : undefined,
+    token: typeof token === "string" ? token : undefined,
     now: typeof now === "number" ? now : undefined,
   };
 }

@@ -4,6 +4,8 @@ import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 
 /** The sequencer's limits on the number of topics per connection (`subscribed`) and per message (`atOnce`). */
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
+/** The most connections that one feed opens. Together they follow several times the players of a full rollup. */
+const MAX_CONNECTIONS = 8;
 const HANDSHAKE_MS = 5_000;
 /** Time without a ping after which the connection is considered dead. The sequencer pings twice within this time. */
 const IDLE_TIMEOUT_MS = 70_000;
@@ -17,24 +19,82 @@ const response = z.union([
 const isTable = (topic: string): boolean => topic.startsWith("table:");
 const isOwner = (topic: string): boolean => topic.length === 42;
 
+type Wanted = ReadonlyMap<string, unknown>;
+type Tell = (topics: readonly string[], session?: unknown) => void;
+
 /**
  * Subscribes at the sequencer to the tables and accounts that clients are interested in, and reports their changes
- * immediately.
+ * immediately. It opens another connection whenever the present ones have no room for a topic.
  */
 export class SequencerFeed {
+  private readonly connections: Connection[];
+
+  constructor(
+    private readonly sequencer: string,
+    private readonly wanted: Wanted,
+    private readonly tell: Tell,
+  ) {
+    this.connections = [new Connection(sequencer, wanted, tell)];
+  }
+
+  /** Opens the sockets that are not open. */
+  connect(): void {
+    for (const connection of this.connections) connection.connect();
+  }
+
+  /** Sends at most one request on each connection, to bring the subscriptions closer to the wanted topics. */
+  subscribe(): void {
+    const { connections } = this;
+    const fresh = [...this.wanted.keys()].filter(
+      (topic) => (isTable(topic) || isOwner(topic)) && !connections.some((each) => each.has(topic)),
+    );
+    for (const connection of connections) connection.subscribe(fresh);
+    if (fresh.length > 0 && connections.length < MAX_CONNECTIONS && connections.every(({ isFull }) => isFull))
+      connections.push(new Connection(this.sequencer, this.wanted, this.tell));
+  }
+
+  /**
+   * Returns the wanted tables that are not subscribed, so their changes would go unnoticed. Their clients are prompted
+   * to refetch anyway, because a move clock is running.
+   */
+  unfollowedTables(): readonly string[] {
+    return [...this.wanted.keys()].filter((topic) => isTable(topic) && !this.followsTable(topic));
+  }
+
+  /** Returns true if a topic is a table to which the sequencer has confirmed a subscription. */
+  followsTable(topic: string): boolean {
+    return isTable(topic) && this.connections.some(({ followed }) => followed.has(topic));
+  }
+
+  close(): void {
+    for (const connection of this.connections) connection.close();
+  }
+}
+
+/** One WebSocket to the sequencer, and its subscriptions. */
+class Connection {
+  /** The topics to which the sequencer has confirmed a subscription. */
+  readonly followed = new Set<string>();
   private socket: WebSocket | undefined;
-  private readonly followed = new Set<string>();
   /** The subscription request that is awaiting a response. */
-  private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: readonly string[] } | undefined;
+  private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: ReadonlySet<string> } | undefined;
   /** Topics that were wanted while the connection was lost, and whose changes may have been missed. */
   private missed = new Set<string>();
   private wasLost = false;
 
   constructor(
     private readonly sequencer: string,
-    private readonly wanted: ReadonlyMap<string, unknown>,
-    private readonly tell: (topics: readonly string[], session?: unknown) => void,
+    private readonly wanted: Wanted,
+    private readonly tell: Tell,
   ) {}
+
+  get isFull(): boolean {
+    return this.followed.size === TOPIC_LIMITS.subscribed && this.asked === undefined;
+  }
+
+  has(topic: string): boolean {
+    return this.followed.has(topic) || this.asked?.topics.has(topic) === true;
+  }
 
   /** Opens the socket, unless it is open. */
   connect(): void {
@@ -61,33 +121,17 @@ export class SequencerFeed {
     this.socket = socket;
   }
 
-  /** Sends at most one subscribe or unsubscribe request to bring the subscriptions closer to the wanted topics. */
-  subscribe(): void {
+  /** Removes the topics that it has room for from `fresh` and subscribes to them, or else drops unwanted topics. */
+  subscribe(fresh: string[]): void {
     if (this.socket?.readyState !== WebSocket.OPEN || this.asked !== undefined) return;
-    const fresh = [...this.wanted.keys()].filter(
-      (each) => !this.followed.has(each) && (isTable(each) || isOwner(each)),
-    );
-    const room = Math.min(TOPIC_LIMITS.subscribed - this.followed.size, fresh.length);
-    const way = room > 0 ? "subscribe" : "unsubscribe";
-    const all = room > 0 ? fresh.slice(0, room) : [...this.followed].filter((topic) => !this.wanted.has(topic));
-    const topics = all.slice(0, TOPIC_LIMITS.atOnce);
+    const added = fresh.splice(0, Math.min(TOPIC_LIMITS.subscribed - this.followed.size, TOPIC_LIMITS.atOnce));
+    const way = added.length > 0 ? "subscribe" : "unsubscribe";
+    const unwanted = (): string[] => [...this.followed].filter((topic) => !this.wanted.has(topic));
+    const topics = way === "subscribe" ? added : unwanted().slice(0, TOPIC_LIMITS.atOnce);
     if (topics.length === 0) return;
-    this.asked = { way, topics };
+    this.asked = { way, topics: new Set(topics) };
     const sessions = topics.filter(isTable).map((topic) => Number(topic.slice("table:".length)));
     this.socket.send(JSON.stringify({ id: 0, [way]: { sessions, owners: topics.filter(isOwner) } }));
-  }
-
-  /**
-   * Returns the wanted tables that are not subscribed, so their changes would go unnoticed. Their clients are prompted
-   * to refetch anyway, because a move clock is running.
-   */
-  unfollowedTables(): readonly string[] {
-    return [...this.wanted.keys()].filter((topic) => isTable(topic) && !this.followed.has(topic));
-  }
-
-  /** Returns true if a topic is a table to which the sequencer has confirmed a subscription. */
-  followsTable(topic: string): boolean {
-    return isTable(topic) && this.followed.has(topic);
   }
 
   close(): void {
@@ -103,6 +147,6 @@ export class SequencerFeed {
     this.asked = undefined;
     if (message.subscribed === undefined) return;
     for (const topic of topics) this.followed[way === "subscribe" ? "add" : "delete"](topic);
-    if (way === "subscribe") this.tell(topics.filter((topic) => isTable(topic) || this.missed.delete(topic)));
+    if (way === "subscribe") this.tell([...topics].filter((topic) => isTable(topic) || this.missed.delete(topic)));
   }
 }

@@ -23,7 +23,7 @@ import { measureYardstick, type CpuCost } from "./tables/yardstick";
 
 // Plays many simultaneous games of tic-tac-toe at a site, and compares the site's CPU time with that of a minimal
 // server. The players, the site and the chains all run on this machine. A run with the default options is saved.
-// A later run with more tables raises the saved `mostTables` if its moves are fast enough.
+// A later run with more tables sets the saved `mostTables` if its moves are fast enough, and withdraws it otherwise.
 
 const DEFAULTS = { tables: 1_000, "sdk-tables": 20 };
 /** The 95th percentile below which a machine counts as carrying its tables. */
@@ -207,9 +207,9 @@ async function runSite(tables: number, sdkTables: number) {
     apps: [],
     // Validators run on other machines, and fast tables do not wait for them.
     hasRelayers: false,
-    // Each player has one WebSocket at the web server, and the lobby keeps a tenth of its limit free.
+    // The lobby keeps a tenth of its limit free, and a seat's WebSocket stays open until its result is posted.
     settings: {
-      sequencer: { batch: { ageMs: BATCH_AGE_MS }, seatSockets: 3 * tables + 100 },
+      sequencer: { batch: { ageMs: BATCH_AGE_MS }, seatSockets: 4 * tables + 100 },
       web: { sockets: 3 * tables + 100 },
     },
     onProgress: console.log,
@@ -233,6 +233,17 @@ async function runSite(tables: number, sdkTables: number) {
   }
 }
 
+function save(results: { readonly tables: number; readonly moveP95Ms: number; readonly lostMoves: number }): void {
+  const { tables, moveP95Ms, lostMoves } = results;
+  const isCarried = moveP95Ms < CARRIED_P95_MS && lostMoves === 0;
+  if (tables < DEFAULTS.tables) return;
+  if (tables === DEFAULTS.tables) return record("tables", { ...results, mostTables: isCarried ? tables : 0 });
+  const saved = recorded("tables");
+  const most = Number(saved.mostTables);
+  if (isCarried) record("tables", { ...saved, mostTables: Math.max(most, tables) });
+  else if (tables <= most) record("tables", { ...saved, mostTables: DEFAULTS.tables });
+}
+
 async function main(): Promise<void> {
   const { options } = readArguments(DEFAULTS);
   const { tables } = options;
@@ -248,10 +259,7 @@ async function main(): Promise<void> {
     ...figures,
   };
   console.log(results);
-  const isCarried = results.moveP95Ms < CARRIED_P95_MS && results.lostMoves === 0;
-  const saved = recorded("tables");
-  if (process.argv.length === 2) record("tables", { ...results, mostTables: isCarried ? tables : 0 });
-  else if (isCarried && tables > Number(saved.mostTables)) record("tables", { ...saved, mostTables: tables });
+  if (options["sdk-tables"] === DEFAULTS["sdk-tables"]) save(results);
 }
 
 void main().then(() => process.exit(0));

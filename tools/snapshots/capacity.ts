@@ -131,12 +131,15 @@ function fullSiteTable(results: Tables, { seatedPlayers }: Layer2): string {
   const scaled = (idle: number, loaded: number): number => idle + ((loaded - idle) * seatedPlayers) / (2 * tables);
   const roundUp = (value: number, step: number): number => step * Math.ceil(value / step);
   const sockets = roundUp(seatedPlayers / NEARLY_REACHED, 500);
-  const connections = roundUp((sockets * DEFAULT_CONNECTIONS) / SHARES.seatSockets, 1_000);
+  // Besides its seat's WebSocket, a page has one for changes and one for chat.
+  const multiple = Math.max(sockets / SHARES.seatSockets, (2 * sockets) / SHARES.webSockets);
+  const connections = roundUp(multiple * DEFAULT_CONNECTIONS, 1_000);
   const rows = [
     [code("sequencer.seatSockets"), exact(sockets)],
     [code("web.sockets"), exact(sockets)],
     [code("nostr.connections"), exact(sockets)],
     [code("proxy.connections"), exact(connections)],
+    ["Open files of the reverse proxy", exact(2 * connections + 1_000)],
     ["Cores", exact(roundUp(scaled(idleSiteCores, siteCores) / NEARLY_REACHED, 1))],
     ["Memory", `${roundUp(scaled(idleMemoryMegabytes, memoryMegabytes) / NEARLY_REACHED / 1_024, 1)} GB`],
   ];

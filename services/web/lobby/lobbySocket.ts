@@ -77,7 +77,6 @@ export function addLobby(
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
   const rate = new ClientRateLimit(RATE, clock);
   const reads = new LobbyReads(app, config, clock);
-  const ratings = new Ratings(config.indexer, clock);
   const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
   const send = (client: number, response: FromLobby): void => {
     if (response.type === "begun") occupancy.begun(client);
@@ -92,13 +91,7 @@ export function addLobby(
       return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") return send(client, { type: "rejected", error: queuedPlayer });
-    const { gameId } = given.ticket;
-    const [rating, game] = await Promise.all([
-      ratings.of(queuedPlayer.owner, gameId, source),
-      reads.game(gameId, source),
-      reads.chainTime(source),
-    ]);
-    lobby.add(client, { rating, game, ...queuedPlayer });
+    lobby.add(client, await reads.complete(queuedPlayer));
   };
   const received = async (client: number, source: Client, text: string): Promise<void> => {
     const json: unknown = JSON.parse(text);
@@ -127,17 +120,9 @@ export function addLobby(
     subscriptions?.closed(client);
     lobby.remove(client);
   };
-  const sockets: SocketServer = new SocketServer(
-    app.server,
-    {
-      path: LOBBY_PATH,
-      maxBytes: MAX_BYTES,
-      proxies: config.proxies,
-      maxConnections: config.sockets,
-      setting: "web.sockets",
-    },
-    { opened, received, closed },
-  );
+  const settings = { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies, maxConnections: config.sockets };
+  const handler = { opened, received, closed };
+  const sockets: SocketServer = new SocketServer(app.server, { setting: "web.sockets", ...settings }, handler);
   const timer = setInterval(() => {
     occupancy.dropIdle((client) => lobby.has(client));
     void lobby.step();
@@ -162,6 +147,7 @@ export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Cl
 
 /** Reads what every matched player needs, so that the players need not request it themselves. */
 class LobbyReads {
+  private readonly ratings: Ratings;
   private readonly secondsAhead: SharedRead<number>;
   private readonly games: SharedRead<Awaited<ReturnType<SequencerApi["games"]>>>;
 
@@ -170,6 +156,7 @@ class LobbyReads {
     upstreams: Upstreams,
     private readonly clock: Pick<Clock, "monotonic" | "now">,
   ) {
+    this.ratings = new Ratings(upstreams.indexer, clock);
     const readOffset = async (source: Client) => Number(await askChainTime(app, source)) - clock.now() / 1_000;
     this.secondsAhead = new SharedRead(readOffset, READ_MS.time, clock);
     this.games = new SharedRead((source) => sequencerFor(upstreams, source).games(), READ_MS.games, clock);
@@ -187,8 +174,18 @@ class LobbyReads {
     return BigInt(this.estimatedTime() ?? Math.floor(this.clock.now() / 1_000));
   }
 
+  /** Adds a player's rating and game, and makes sure that layer 1's time is known when the player is matched. */
+  async complete({ ticket, owner, source }: Omit<QueuedPlayer, "rating">): Promise<QueuedPlayer> {
+    const [rating, game] = await Promise.all([
+      this.ratings.of(owner, ticket.gameId, source),
+      this.game(ticket.gameId, source),
+      this.chainTime(source),
+    ]);
+    return { ticket, owner, source, rating, game };
+  }
+
   /** Returns the JSON of a game's listing for BNB, or undefined if it is not known. */
-  async game(id: number, source: Client): Promise<unknown> {
+  private async game(id: number, source: Client): Promise<unknown> {
     const games = await this.games.get(source);
     return toJson(games?.find(({ gameId, asset }) => gameId === BigInt(id) && asset === 0));
   }

@@ -5,11 +5,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { WebSocket } from "ws";
+import type { MatchmakingTicket } from "../../../protocol/api/lobby";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { findTable } from "../../../sdk/site/lobby";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
+import type { FoundTable } from "../../../sdk/site/seatToken";
 import type { Server } from "../../../sdk/site/server";
 import { Table } from "../../../sdk/site/table";
 import { forcingAt, watch } from "../../../sdk/site/watch";
@@ -30,6 +32,8 @@ class Network {
   delayMs = 0;
   /** Set to true to lose all messages on the seat lane's sockets, without closing them. */
   isLaneCut = false;
+  /** The URLs of all requests. */
+  readonly urls: string[] = [];
 
   constructor(
     private readonly web: string,
@@ -43,6 +47,7 @@ class Network {
       origin: this.web,
       fetcher: async (url, init) => {
         this.counts.requests += 1;
+        this.urls.push(url);
         const response = await fetch(routed(url), init);
         await delay(this.delayMs);
         return response;
@@ -82,6 +87,8 @@ interface Site {
    * @param beforeMove Called with the number of moves so far.
    */
   play(beforeMove?: (moves: number) => void): Promise<Network["counts"]>;
+  /** Runs matchmaking for both players. */
+  findTables(ticket: MatchmakingTicket): Promise<readonly (FoundTable | undefined)[]>;
 }
 
 /** Runs a test with a real web server and sequencer. The indexer and layer 1 are one stub. */
@@ -104,7 +111,7 @@ const withSite = (test: (site: Site) => Promise<void>) =>
       const { address, privateKey } = walletOf(who);
       const server = network.server();
       const owner = keyOwner(address, async () => privateKey);
-      return { server, player: await enter(server, NETWORK, owner, memoryKeyStore(), 0n) };
+      return { server, player: await enter(server, NETWORK, owner, memoryKeyStore(), 100n) };
     };
     const sit = async ({ server, player }: { server: Server; player: PlayerAccount }) => {
       const session = await findTable({ server, player, ticket: FREE, signal });
@@ -136,7 +143,9 @@ const withSite = (test: (site: Site) => Promise<void>) =>
         expect(tables.map(({ view }) => view.isProvisional)).to.deep.equal([false, false]);
         return network.counts;
       };
-      await test({ network, play });
+      const findTables: Site["findTables"] = (ticket) =>
+        Promise.all(players.map((each) => findTable({ ...each, ticket, signal })));
+      await test({ network, play, findTables });
     } finally {
       ended.abort();
       await web.close();
@@ -163,6 +172,17 @@ describe("The messages of a game that is played with the SDK", () => {
     withSite(async ({ play }) => {
       await play();
       expect(await play()).to.include({ requests: 2 });
+    }),
+  );
+
+  it(
+    "confirm the start of a game with a wager in the seat lane, and not on the lobby's word",
+    withSite(async ({ network, findTables }) => {
+      const found = await findTables({ ...FREE, stake: "100" });
+      expect(found.map((table) => table?.seat?.session.phase)).to.deep.equal(["running", "running"]);
+      const afterJoin = network.urls.slice(network.urls.findLastIndex((url) => url.endsWith("/transactions")) + 1);
+      expect(afterJoin).to.have.length(1);
+      expect(afterJoin[0]).to.match(/\/rollup\/sessions\/\d+\?token=/);
     }),
   );
 

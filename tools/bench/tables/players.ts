@@ -42,6 +42,9 @@ const GAME_MS = 1_000 * GAME_SECONDS;
 const SEATING_MS = 30_000;
 /** Time until games have been ending for long enough that their results are posted and all code is compiled. */
 const WARM_UP_MS = SEATING_MS + 35_000;
+/** The warm-up continues while a table is more than `LATE_MS` behind its schedule, for up to this many seconds. */
+const CATCH_UP_SECONDS = 60;
+const LATE_MS = 1_000;
 /** The phase with only moves has rounds like those of the yardstick. */
 const ROUND_TABLES = 100;
 const ROUNDS = 3;
@@ -52,7 +55,9 @@ export class Players {
   /** The time from its scheduled start until the opponent saw it, for each measured move. It is Infinity if lost. */
   private readonly latencies: Promise<number>[] = [];
   private playing: Promise<unknown> = Promise.resolve();
-  private measureAt = 0;
+  /** The scheduled time of each table's next move. */
+  private readonly dueAts = new Map<Pair, number>();
+  private measureAt = Infinity;
   private transactions = 0;
   private games = 0;
 
@@ -105,7 +110,6 @@ export class Players {
   /** Starts the tables one after another, and resolves when games start and end at a steady rate. */
   async warmUp(): Promise<void> {
     const now = performance.now();
-    this.measureAt = now + WARM_UP_MS;
     const { pairs } = this;
     const games = pairs.map(async (pair, table) => {
       const share = table / pairs.length;
@@ -114,6 +118,9 @@ export class Players {
     });
     this.playing = Promise.all(games);
     await Promise.race([delay(WARM_UP_MS), this.playing]);
+    const isBehind = (): boolean => Math.min(...this.dueAts.values()) < performance.now() - LATE_MS;
+    for (let second = 0; second < CATCH_UP_SECONDS && isBehind(); second++) await delay(1_000);
+    this.measureAt = performance.now();
   }
 
   /** Plays for the duration of one game, and returns the number of games that started and the SDK's messages. */
@@ -167,6 +174,7 @@ export class Players {
   /** Plays games on a fixed schedule until the measurement ends. A game starts as soon as the previous one is paid. */
   private async play(pair: Pair, startAt: number): Promise<void> {
     for (let dueAt = startAt + MOVE_MS; ; dueAt += MOVE_MS) {
+      this.dueAts.set(pair, dueAt);
       if (pair.moves === undefined || pair.moves === CELLS.length) {
         // The previous game was settled, and this one is opened and joined.
         this.transactions += pair.moves === undefined ? 2 : 3;

@@ -46,6 +46,9 @@ class ThinSeat implements Seat {
     this.socket.addEventListener("open", () => this.send({ subscribe: { sessions: [session.index] } }));
     this.socket.addEventListener("message", ({ data }) => this.receive(JSON.parse(String(data)) as Message));
     this.socket.addEventListener("error", () => this.socket.close());
+    this.socket.addEventListener("close", () => {
+      if (!this.isPaid && !signal.aborted) throw new Error(`a seat's socket was closed after ${this.moves} moves`);
+    });
     const result = RESULT_TOPIC + tableName(session);
     const subscription = subscribe(server, {
       maxTopics: 1,

@@ -153,13 +153,12 @@ export class Layer2Socket implements SocketHandler {
    * event does not wait for the transactions that were executed later.
    */
   private tellSession(state: PendingState, index: number, logged: readonly Change[]): void {
-    const move = moveJson(logged, state.halt);
-    // A move gives no seat to another key.
-    if (move === undefined) this.endPastSeats(state, index);
+    this.endPastSeats(state, index);
     const clients = [...(this.subscribers.of(topicOf.session(index)) ?? [])];
     const seats = clients.filter(({ source }) => isSeat(source.id));
     const others = clients.filter(({ source }) => !isSeat(source.id));
     if (seats.length > 0) {
+      const move = moveJson(logged, state.halt);
       if (move !== undefined) void this.enqueue(seats, { event: "move", index, move }, undefined);
       else void this.enqueue(seats, { event: "session", index, ...tableJson(state, index) }, state);
     }

@@ -9,7 +9,7 @@ import { isSeat } from "../quotas/source";
 import type { Sequencer } from "../sequencer";
 import { sessionJson, type PendingState } from "./apiJson";
 import { seatRequest } from "./requestMessages";
-import { MAX_SEAT_BYTES, mayMove, seatSubject, tableIndexOf } from "./seatLane";
+import { MAX_SEAT_BYTES, mayMove, seatSubject } from "./seatLane";
 import { stateOf } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 import type { Router } from "./router";
@@ -25,12 +25,6 @@ export interface SeatRoutesDeps {
   readonly seats?: { readonly tokens: Tokens; readonly clock: Pick<Clock, "now"> } | undefined;
 }
 
-/** Returns a seat token together with its session, or undefined if the subject's key cannot move at that table. */
-function issueSeat(state: PendingState, tokens: Tokens, subject: string | undefined) {
-  if (subject === undefined || !mayMove(state, subject)) return undefined;
-  return { token: tokens.issue(subject, SEAT_TOKEN_SECONDS), session: sessionJson(state, tableIndexOf(subject)) };
-}
-
 /** Returns a key's seat token and the session, for the table that an acknowledged transaction has opened or joined. */
 export function seatAfter(
   state: PendingState,
@@ -41,7 +35,9 @@ export function seatAfter(
 ) {
   for (const index of transaction.kind === "SessionJoin" ? [transaction.session] : leaves) {
     const session = state.leaf(index);
-    if (session?.kind === "Session") return issueSeat(state, tokens, seatSubject(index, session.opening, key));
+    const subject = session?.kind === "Session" ? seatSubject(index, session.opening, key) : undefined;
+    if (subject !== undefined && mayMove(state, subject))
+      return { token: tokens.issue(subject, SEAT_TOKEN_SECONDS), session: sessionJson(state, index) };
   }
   return undefined;
 }
@@ -65,10 +61,9 @@ export function seatRoutes(api: Router, deps: SeatRoutesDeps, rate: SubmissionRa
       subject = key && seatSubject(asked.index, asked.opening, key);
     }
     const state = stateOf(sequencer);
-    const seat = issueSeat(state, seats.tokens, subject);
-    if (seat === undefined)
+    if (subject === undefined || !mayMove(state, subject))
       throw new HttpError(403, "WRONG_SEAT", "This key cannot move for any seat at this table. Sit down first.");
     await state.durable();
-    return seat;
+    return { token: seats.tokens.issue(subject, SEAT_TOKEN_SECONDS) };
   });
 }

@@ -2,6 +2,7 @@ import { getBytes, hashMessage } from "ethers";
 import { seatProofText } from "../../../../protocol/api/seats";
 import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
+import type { Client } from "../../../../runtime/http/client";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Tokens } from "../../../../runtime/http/tokens";
 import { toJson } from "../../../../runtime/json";
@@ -29,10 +30,13 @@ export function transactionRoutes(
   const statusOf = progress.statusOf.bind(progress);
 
   /** Returns the seat token and the session for the signer of a proof, if that key sits at the transaction's table. */
-  const seatFor = async (proof: Uint8Array, bytes: Uint8Array | undefined, result: SubmissionResult | undefined) => {
-    const { state } = sequencer;
+  const seatFor = async (sender: Client, proof: Uint8Array, bytes?: Uint8Array, result?: SubmissionResult) => {
     const transaction = bytes && readSigned(new WireReader(bytes))?.transaction;
-    if (!tokens || !state || !transaction || !result || !("receipt" in result)) return undefined;
+    if (!tokens || !transaction || !result || !("receipt" in result)) return undefined;
+    // A proof expires when its transaction is posted, which is long before another table can have the same leaf.
+    if (result.receipt.place.batch <= progress.posted) return undefined;
+    rate.require(sender, SEAT_REQUEST_COST);
+    const state = stateOf(sequencer);
     const digest = getBytes(hashMessage(seatProofText(toJson(result.receipt.hash))));
     const key = intake.signerOf(digest, proof);
     const seat = key && seatAfter(state, tokens, key, transaction, result.receipt);
@@ -52,10 +56,10 @@ export function transactionRoutes(
     requireScope(stateOf(sequencer), sender.id, transactions);
     rate.require(sender, transactions.length);
     const proof = request.seatProof === undefined ? undefined : parseRequest(seatProof, request).seatProof;
-    if (proof !== undefined) rate.require(sender, SEAT_REQUEST_COST);
     const results = await intake.submit(sender.address, transactions, sender.id);
     const [first, ...others] = results.map((result) => resultJson(result, statusOf));
-    const seat = proof && (await seatFor(proof, transactions[0], results[0]));
+    // The receipt must reach the player even if no token can be issued.
+    const seat = proof && (await seatFor(sender, proof, transactions[0], results[0]).catch(() => undefined));
     return { results: [seat ? { seat, ...(first as object) } : first, ...others] };
   });
 

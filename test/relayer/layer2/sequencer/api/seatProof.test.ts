@@ -50,6 +50,25 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
+    "has no token once the transaction is posted, so that a leaked proof is useless at a later table",
+    withSeats(async (seats) => {
+      const { signed, proofBy } = await signedJoin(seats);
+      const { batch } = await submit(seats.origin, signed);
+      seats.scene.sequencer.progress.posted = batch;
+      expect(await submit(seats.origin, signed, await proofBy(1))).to.not.have.property("seat");
+    }),
+  );
+
+  it(
+    "is sent without a token if issuing one fails",
+    withSeats(async (seats) => {
+      const { signed, proofBy } = await signedJoin(seats);
+      seats.tokens.issue = () => expect.fail("no token can be issued");
+      expect(await submit(seats.origin, signed, await proofBy(1))).to.not.have.property("seat");
+    }),
+  );
+
+  it(
     "has no token at a site whose web server forwards the request, because that site has no seat lane",
     withSeats(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
