@@ -79,7 +79,7 @@ export interface SocketLane {
   readonly perClient: number;
   /** Number of unsent bytes after which a connection is closed. */
   readonly maxBuffered: number;
-  /** Time without a message after which a connection is closed. It is checked whenever connections are pinged. */
+  /** Time without a message after which a connection is closed. It is checked before each ping. */
   readonly maxIdleMs: number;
 }
 
@@ -123,6 +123,15 @@ interface Connection {
   taken: Promise<void>;
 }
 
+/** Pings a client, or disconnects it if it did not answer the last ping or has been idle for too long. */
+function ping(connection: Connection): void {
+  const isIdle = connection.idlePings * PING_MS >= connection.pool.maxIdleMs;
+  if (!connection.alive || isIdle) return connection.socket.terminate();
+  connection.idlePings += 1;
+  connection.alive = false;
+  connection.socket.ping();
+}
+
 /**
  * Manages a server's WebSocket connections and enforces limits on them. It passes messages to a handler without
  * interpreting them.
@@ -130,7 +139,6 @@ interface Connection {
 export class SocketServer {
   private readonly pools: readonly Pool[];
   private readonly connections = new Map<number, Connection>();
-  private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
   private count = 0;
 
   constructor(
@@ -190,7 +198,6 @@ export class SocketServer {
   }
 
   close(): void {
-    clearInterval(this.pulse);
     for (const { socket } of this.connections.values()) socket.terminate();
     for (const { upgrades } of this.pools) upgrades.close();
   }
@@ -215,11 +222,14 @@ export class SocketServer {
     };
     this.connections.set(id, connection);
     this.handler.opened?.(id, client, request);
+    // Each connection has its own timer, because pinging thousands of them in one turn would delay every message.
+    const pulse = setInterval(() => ping(connection), PING_MS).unref();
     socket.on("pong", () => (connection.alive = true));
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
     });
     socket.on("close", async () => {
+      clearInterval(pulse);
       await connection.taken;
       release();
       usage.open -= 1;
@@ -244,16 +254,6 @@ export class SocketServer {
     } finally {
       untaken.length = 0;
       socket.resume();
-    }
-  }
-
-  /** Disconnects clients that did not answer the last ping or are idle for too long, and pings the others. */
-  private ping(): void {
-    for (const connection of this.connections.values()) {
-      const isIdle = connection.idlePings++ * PING_MS >= connection.pool.maxIdleMs;
-      if (!connection.alive || isIdle) connection.socket.terminate();
-      connection.alive = false;
-      connection.socket.ping();
     }
   }
 }

@@ -11,10 +11,8 @@ import type { WebConfig } from "./webConfig";
 const TICK_MS = 250;
 /** Number of ticks between two attempts to connect to a service. */
 const SLOW_TICKS = 4;
-/**
- * Number of ticks between heartbeats. A heartbeat is an empty list, which shows a client that its connection is alive.
- */
-const HEARTBEAT_TICKS = 100;
+/** The time between heartbeats. A heartbeat is an empty list, which shows a client that its connection is alive. */
+const HEARTBEAT_MS = 25_000;
 /**
  * The minimum time between two notifications of one topic, by the service that reports the change. A change to a quiet
  * topic is sent at once. The indexer's interval is longer, because its notifications make clients query its database.
@@ -36,6 +34,13 @@ interface Page {
   topics: readonly string[];
   /** True if the page has been sent no change since the last heartbeat was due. */
   isQuiet: boolean;
+  /** Each page has its own timer, because sending thousands of heartbeats in one turn would delay every change. */
+  readonly heartbeat: NodeJS.Timeout;
+}
+
+function sendHeartbeat(page: Page): void {
+  if (page.isQuiet) page.send("[]");
+  page.isQuiet = true;
 }
 
 /** The subscriptions of one `SocketServer`'s connections. */
@@ -86,7 +91,8 @@ export class ChangeStream {
     const pages = new Map<number, Page>();
     return {
       opened: (connection) => {
-        const page: Page = { send: (text) => send(connection, text), topics: [], isQuiet: true };
+        const heartbeat = setInterval(() => sendHeartbeat(page), HEARTBEAT_MS).unref();
+        const page: Page = { send: (text) => send(connection, text), topics: [], isQuiet: true, heartbeat };
         pages.set(connection, page);
         this.pages.add(page);
       },
@@ -97,6 +103,7 @@ export class ChangeStream {
       closed: (connection) => {
         const page = pages.get(connection);
         if (page === undefined) return;
+        clearInterval(page.heartbeat);
         this.subscribe(page, []);
         this.pages.delete(page);
         pages.delete(connection);
@@ -125,12 +132,6 @@ export class ChangeStream {
   private tick(): void {
     this.leaves.subscribe();
     this.ticks += 1;
-    if (this.ticks % HEARTBEAT_TICKS === 0) {
-      for (const page of this.pages) {
-        if (page.isQuiet) page.send("[]");
-        page.isQuiet = true;
-      }
-    }
     if (this.ticks % SLOW_TICKS !== 0 || this.pages.size === 0) return;
     for (const feed of [this.events, this.leaves]) feed.connect();
     this.notify(this.leaves.unfollowedTables());

@@ -1,32 +1,41 @@
 import { expect } from "chai";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 
-/** Longer than a turn. */
-const STEP_MS = 12;
+const STEP_MS = 0.25;
+const STEPS = 400;
 
-function work(milliseconds: number): void {
-  const end = performance.now() + milliseconds;
-  while (performance.now() < end);
+/** Runs work in slices next to other work that takes `othersMs` in each turn, and returns the slices' durations. */
+async function slicesBeside(othersMs: number): Promise<number[]> {
+  const durations: number[] = [];
+  let now = 0;
+  let resumedAt = 0;
+  const slices = new TimeSlices(() => now);
+  const otherWork = (): void => {
+    durations.push(now - resumedAt);
+    now += othersMs;
+    resumedAt = now;
+  };
+  for (let step = 0; step < STEPS; step++) {
+    const other = setImmediate(otherWork);
+    now += STEP_MS;
+    await slices.next();
+    clearImmediate(other);
+  }
+  return durations;
 }
 
-describe("long work in turns", () => {
-  it("lets a timer and a request go between two steps, and takes no turn for a short one", async () => {
-    const order: string[] = [];
-    const slices = new TimeSlices();
-    setTimeout(() => order.push("timer"), 1);
-    for (const step of ["first", "second", "third"]) {
-      setImmediate(() => order.push(`request at ${step}`));
-      work(STEP_MS);
-      await slices.next();
-      order.push(step);
-    }
-    expect(order.filter((each) => each.startsWith("request"))).to.have.length(3);
-    expect(order.indexOf("timer")).to.be.below(order.indexOf("second"));
-    expect(order.indexOf("request at first")).to.be.below(order.indexOf("first"));
+describe("TimeSlices", () => {
+  it("yields after every millisecond if the thread has little other work", async () => {
+    expect(await slicesBeside(0.5)).to.deep.equal(new Array(STEPS * STEP_MS).fill(1));
+  });
 
-    let others = 0;
-    setImmediate(() => (others += 1));
-    for (let i = 0; i < 10; i++) await new TimeSlices().next();
-    expect(others).to.equal(0);
+  it("runs for as long as the thread's other work did", async () => {
+    const [, ...later] = await slicesBeside(4);
+    expect(new Set(later)).to.deep.equal(new Set([4]));
+  });
+
+  it("yields after 10 ms however long the other work takes", async () => {
+    const [, ...later] = await slicesBeside(50);
+    expect(new Set(later)).to.deep.equal(new Set([10]));
   });
 });
