@@ -76,6 +76,10 @@ export class LocalSteps {
   private async finish(begun: PendingStep, signal: AbortSignal | undefined): Promise<boolean> {
     let outcome: Outcome | undefined;
     const isDecided = (): boolean => (outcome ??= this.outcomeOf(begun)) !== undefined;
+    // Queued messages are handled between an abort and the cancellation, and a later one can hide an earlier outcome.
+    // The step is therefore watched until this call ends.
+    const watching = new AbortController();
+    this.participant.changed.until(isDecided, watching.signal).catch(() => undefined);
     try {
       await this.participant.changed.until(isDecided, signal);
     } catch (cause) {
@@ -84,6 +88,8 @@ export class LocalSteps {
         const isSigned = !(await begun.callOff());
         throw new SdkError("PEER_TIMEOUT", { cause, context: { isSigned } });
       });
+    } finally {
+      watching.abort();
     }
     if (outcome === "signed" || outcome === "void") return outcome === "signed";
     throw new SdkError(outcome as SdkErrorCode, { context: { version: this.participant.state.version } });
