@@ -5,6 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { buildSync } from "esbuild";
 import { Wallet, parseEther } from "ethers";
 import { buildArtifacts } from "../../deploy/contracts";
+import type { DeploymentParameters } from "../../deploy/parameters";
 import { ACCOUNTS } from "../../devnet/network";
 import { until } from "../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
@@ -28,6 +29,8 @@ import { measureYardstick, type CpuCost } from "./tables/yardstick";
 const DEFAULTS = { tables: 1_000, "sdk-tables": 20 };
 /** The 95th percentile below which a machine counts as carrying its tables. */
 const CARRIED_P95_MS = 250;
+/** The number of tables that fit into the share of a rollup that players without a stake can use. */
+const FREE_TABLES = 1_200;
 const DIRECTORY = resolve(__dirname, "../../.data/bench-tables");
 /** The batch age of a public site. */
 const BATCH_AGE_MS = 15_000;
@@ -200,11 +203,20 @@ function bundlePlayers(): string {
   return outfile;
 }
 
+/** Gives the rollup room for `tables`, so that a run is limited by the machine and not by the players' quota. */
+function withRoomFor(tables: number, parameters: DeploymentParameters): DeploymentParameters {
+  const { rollup } = parameters;
+  if (rollup === undefined) return parameters;
+  const gasPerMicro = rollup.rates.gasPerMicro * BigInt(Math.ceil(tables / FREE_TABLES));
+  return { ...parameters, rollup: { ...rollup, rates: { ...rollup.rates, gasPerMicro } } };
+}
+
 async function runSite(tables: number, sdkTables: number) {
   const local = await startPlayground({
     useAnvil: true,
     directory: DIRECTORY,
     apps: [],
+    adjust: (parameters) => withRoomFor(tables, parameters),
     // Validators run on other machines, and fast tables do not wait for them.
     hasRelayers: false,
     // The lobby keeps a tenth of its limit free, and a seat's WebSocket stays open until its result is posted.
