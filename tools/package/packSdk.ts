@@ -58,8 +58,8 @@ const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 /** Matches a line comment, such as the bundler's note of a source file that the package does not contain. */
 const LINE_COMMENT = /^ *\/\/ .*\n/gm;
-/** Matches a list of imports or exports that spans several lines, an empty line, or a line's indentation. */
-const SHORTENABLE = /^(?:import|export) \{\n[^}]*\}|^\n|^(?: {2})+/gm;
+/** Matches a line break after a comma or just inside braces, an empty line, or a line's indentation. */
+const SHORTENABLE = /(?<=[,{])\n *|\n *(?=\})|^\n|^ +/gm;
 /** Matches a space next to punctuation that cannot merge with the token on the other side. */
 const OPTIONAL_SPACE = /(?<=[,;:=(){}&|]) | (?=[:(){}&|])|(?<=[\w\]"`]) (?=[-+*<>!?=[])|(?<=[-+*<>?\]]) (?=[\w["`])/g;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
@@ -158,8 +158,8 @@ function withShortLocals(code: string): string {
 }
 
 /**
- * Shortens a module's whitespace without changing how it reads: it indents with tabs, removes empty lines, and puts each
- * list of imports or exports on one line. The contents of template literals stay as they are.
+ * Removes a module's indentation, and its line breaks other than those between statements. The contents of template
+ * literals stay as they are.
  */
 function compact(code: string): string {
   const source = ts.createSourceFile("module.js", code, ts.ScriptTarget.Latest);
@@ -170,13 +170,12 @@ function compact(code: string): string {
   };
   visit(source);
   return code.replace(SHORTENABLE, (match, at: number) => {
-    if (literals.some(([start, end]) => start <= at && at < end)) return match;
-    if (match.endsWith("}")) return match.replace(/\s+/g, " ");
-    return match === "\n" ? "" : "\t".repeat(match.length / 2);
+    const isInLiteral = literals.some(([start, end]) => start <= at && at < end);
+    return isInLiteral ? match : "";
   });
 }
 
-/** Removes the spaces next to punctuation between a module's tokens. Lines and indentation stay as they are. */
+/** Removes the spaces next to punctuation between a module's tokens. Line breaks stay as they are. */
 function withoutOptionalSpaces(path: string, code: string): string {
   const source = ts.createSourceFile(path, code, ts.ScriptTarget.Latest);
   const starts = new Set<number>();
