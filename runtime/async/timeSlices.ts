@@ -2,13 +2,16 @@ import { setImmediate } from "node:timers/promises";
 
 /** The limits on the time that work runs before it yields to the event loop, in milliseconds. */
 const SLICE_MS = { min: 1, max: 10 };
+/** The length of a slice, as a multiple of the time that the thread's other work took before it. */
+const SLICE_RATIO = 3;
 
 /**
  * Splits long-running work into time slices, so that timers and requests on the same thread do not have to wait for it
  * to finish.
  *
- * A slice is as long as the thread's other work before it, within `SLICE_MS`. A request that takes several turns of the
- * event loop then waits only briefly in each of them, and many requests cannot starve the long-running work.
+ * Slices are short while the thread has little other work, so a request that takes several turns of the event loop waits
+ * only briefly in each. They grow with that other work, so the long-running work gets at least three quarters of the
+ * thread until its slices reach their maximum.
  */
 export class TimeSlices {
   private endsAt: number;
@@ -25,6 +28,6 @@ export class TimeSlices {
     await setImmediate();
     const resumedAt = this.now();
     const othersMs = resumedAt - yieldedAt;
-    this.endsAt = resumedAt + Math.min(Math.max(othersMs, SLICE_MS.min), SLICE_MS.max);
+    this.endsAt = resumedAt + Math.min(Math.max(SLICE_RATIO * othersMs, SLICE_MS.min), SLICE_MS.max);
   }
 }

@@ -125,7 +125,7 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     platform: "neutral",
     packages: "external",
     external: ["node:*"],
-    // Keep top-level names and line breaks, so that stack traces stay readable.
+    // Keep top-level names, so that stack traces stay readable.
     minifySyntax: true,
     charset: "utf8",
     metafile: true,

@@ -26,12 +26,12 @@ async function slicesBeside(othersMs: number): Promise<number[]> {
 
 describe("TimeSlices", () => {
   it("yields after every millisecond if the thread has little other work", async () => {
-    expect(await slicesBeside(0.5)).to.deep.equal(new Array(STEPS * STEP_MS).fill(1));
+    expect(await slicesBeside(0.25)).to.deep.equal(new Array(STEPS * STEP_MS).fill(1));
   });
 
-  it("runs for as long as the thread's other work did", async () => {
-    const [, ...later] = await slicesBeside(4);
-    expect(new Set(later)).to.deep.equal(new Set([4]));
+  it("runs three times as long as the thread's other work did", async () => {
+    const [, ...later] = await slicesBeside(2);
+    expect(new Set(later)).to.deep.equal(new Set([6]));
   });
 
   it("yields after 10 ms however long the other work takes", async () => {
