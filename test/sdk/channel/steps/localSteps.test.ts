@@ -52,16 +52,23 @@ describe("ChannelClient: a call that is aborted while the answer to it waits in 
 
   afterEach(() => Promise.all([first.leaveChannel(), second.leaveChannel()]));
 
-  it("throws the rejection, although a later state is agreed before the call ends", async () => {
-    const abort = new AbortController();
-    const outcome = second.play(take(3), abort.signal).catch((error: unknown) => error);
-    await until("the move is rejected", () => inbox.holds("refuse"));
-    const played = first.play(take(1));
-    await until("another move is proposed", () => inbox.holds("propose"));
-    inbox.release();
-    abort.abort();
-    await played;
-    expect(await outcome).to.include({ code: "ILLEGAL_MOVE" });
-    expect(heapOf(second.state.gameState)).to.equal(1);
-  });
+  const rejected = [
+    { step: "an illegal move", code: "ILLEGAL_MOVE", call: (signal: AbortSignal) => second.play(take(3), signal) },
+    { step: "a malformed move", code: "ILLEGAL_MOVE", call: (signal: AbortSignal) => second.play("0x0101", signal) },
+    { step: "an early settlement", code: "NOT_OVER", call: (signal: AbortSignal) => second.settle(signal) },
+  ];
+  for (const { step, code, call } of rejected) {
+    it(`throws ${code} for ${step}, although a later state is agreed before the call ends`, async () => {
+      const abort = new AbortController();
+      const outcome = call(abort.signal).catch((error: unknown) => error);
+      await until("the step is rejected", () => inbox.holds("refuse"));
+      const played = first.play(take(1));
+      await until("another move is proposed", () => inbox.holds("propose"));
+      inbox.release();
+      abort.abort();
+      await played;
+      expect(await outcome).to.include({ code });
+      expect(heapOf(second.state.gameState)).to.equal(1);
+    });
+  }
 });
