@@ -8,6 +8,7 @@ import { balanceOf, now } from "../../../../support/layer2/sequencer";
 import { walletOf } from "../../../../support/scenes/layer2Scene";
 import { startPlaySite } from "../../../../support/scenes/playScene";
 import { signTextAs, withSeats, type SeatScene } from "../../../../support/scenes/seatScene";
+import { until } from "../../../../support/until";
 
 /** Opens a table, and returns player 1's signed transaction to join it. */
 async function signedJoin(seats: SeatScene) {
@@ -24,10 +25,20 @@ async function submit(origin: string, signed: Uint8Array, proof?: string): Promi
   return result as Receipt;
 }
 
+/** Returns a test during which no batch is posted, so that no proof expires. */
+const whileUnposted = (test: (seats: SeatScene) => Promise<void>) =>
+  withSeats(async (seats) => {
+    let resume = (): void => undefined;
+    seats.scene.chain.held = new Promise((resolve) => {
+      resume = resolve;
+    });
+    await test(seats).finally(resume);
+  });
+
 describe("The receipt for taking a seat", () => {
   it(
     "has the session and a token for the key that has signed the proof, also after a lost response",
-    withSeats(async (seats) => {
+    whileUnposted(async (seats) => {
       const { session, signed, proofBy } = await signedJoin(seats);
       const subject = seatSubject(session.index, session.opening, Buffer.from(walletOf(1).address.slice(2), "hex"));
       for (let attempt = 0; attempt < 2; attempt++) {
@@ -40,7 +51,7 @@ describe("The receipt for taking a seat", () => {
 
   it(
     "has no token for someone who is first to submit another player's transaction [SEAT-1]",
-    withSeats(async (seats) => {
+    whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const forOtherTransaction = await signTextAs(1, seatProofText(keccak256("0x")));
       const ownSignature = hexlify(signed.subarray(-64));
@@ -54,14 +65,14 @@ describe("The receipt for taking a seat", () => {
     withSeats(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const { batch } = await submit(seats.origin, signed);
-      seats.scene.sequencer.progress.posted = batch;
+      await until(`batch ${batch} is posted`, () => seats.scene.sequencer.progress.posted >= batch);
       expect(await submit(seats.origin, signed, await proofBy(1))).to.not.have.property("seat");
     }),
   );
 
   it(
     "is sent without a token if issuing one fails",
-    withSeats(async (seats) => {
+    whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       seats.tokens.issue = () => expect.fail("no token can be issued");
       expect(await submit(seats.origin, signed, await proofBy(1))).to.not.have.property("seat");
@@ -70,7 +81,7 @@ describe("The receipt for taking a seat", () => {
 
   it(
     "has no token at a site whose web server forwards the request, because that site has no seat lane",
-    withSeats(async (seats) => {
+    whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const web = await startPlaySite(seats.scene, { sequencer: seats.origin, ownsSequencer: true });
       try {
