@@ -77,9 +77,9 @@ export type FromLobby =
   | { readonly type: "join"; readonly session: number; readonly table?: unknown; readonly time?: number }
   /**
    * The game has started, and `table` is its session in the sequencer's JSON format. The connection can now be used for
-   * another ticket, starting with `hello`.
+   * another ticket, which is signed with `challenge`.
    */
-  | { readonly type: "begun"; readonly table?: unknown }
+  | { readonly type: "begun"; readonly table?: unknown; readonly challenge?: string }
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
   | {
       readonly type: "rejected";

@@ -55,6 +55,8 @@ class SiteSocket {
   private readonly subscribers = new Map<Subscriber, () => void>();
   private readonly socket: SocketLike;
   private subscribed: readonly string[] = [];
+  /** The challenge for the next ticket, which the lobby sends when a game begins. */
+  private challenge: string | undefined;
   private isClosed = false;
   private idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS);
   private lingerTimer: ReturnType<typeof setTimeout> | undefined;
@@ -101,7 +103,11 @@ class SiteSocket {
   visit(visitor: Visitor): LobbyVisit {
     clearTimeout(this.lingerTimer);
     this.visitor = visitor;
-    this.send({ type: "hello" });
+    const { challenge } = this;
+    this.challenge = undefined;
+    if (challenge === undefined) this.send({ type: "hello" });
+    // The visitor can respond only after this method has returned.
+    else setTimeout(() => visitor.onMessage({ type: "challenge", challenge }));
     const end = (hasBegun: boolean): void => {
       this.visitor = undefined;
       if (hasBegun) this.lingerIfUnused();
@@ -153,7 +159,11 @@ class SiteSocket {
     } catch {
       return;
     }
-    if (!Array.isArray(message)) return this.visitor?.onMessage(message as FromLobby);
+    if (!Array.isArray(message)) {
+      const fromLobby = message as FromLobby | null;
+      if (fromLobby?.type === "begun") this.challenge = fromLobby.challenge;
+      return this.visitor?.onMessage(fromLobby as FromLobby);
+    }
     for (const change of message as readonly Change[]) {
       const [topic, pushed] = Array.isArray(change) ? change : [change];
       if (typeof topic !== "string") continue;

@@ -1,4 +1,4 @@
-import { randomInt, randomUUID } from "node:crypto";
+import { randomInt } from "node:crypto";
 import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
@@ -18,6 +18,7 @@ import { after } from "../../../sdk/site/layer1";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { MAX_TOPICS_BYTES, type ChangeStream } from "../changeStream";
 import type { WebConfig } from "../webConfig";
+import { Challenges } from "./challenges";
 import { Lobby, type QueuedPlayer } from "./lobby";
 import { Occupancy } from "./occupancy";
 import { Ratings } from "./ratings";
@@ -73,15 +74,16 @@ export function addLobby(
   clock: Pick<Clock, "monotonic" | "now">,
   changes?: Pick<ChangeStream, "subscriptions">,
 ): void {
-  const challenges = new Map<number, string>();
+  const challenges = new Challenges();
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
   const rate = new ClientRateLimit(RATE, clock);
   const reads = new LobbyReads(app, config, clock);
   const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
   const send = (client: number, response: FromLobby): void => {
     if (response.type === "begun") occupancy.begun(client);
+    const challenge = response.type === "begun" ? challenges.offer(client) : undefined;
     const time = response.type === "open" || response.type === "join" ? reads.estimatedTime() : undefined;
-    sockets.send([client], JSON.stringify({ time, ...response }));
+    sockets.send([client], JSON.stringify({ time, challenge, ...response }));
   };
   const session = (index: number, source: Client) => sequencerFor(config, source).session(index);
   const chainTime = (source: Client) => reads.chainTime(source);
@@ -99,15 +101,11 @@ export function addLobby(
     if (!rate.allows(source)) throw new RangeError("too many messages");
     const given = message.parse(json);
     if (given.type === "seated") return lobby.seated(client, given.session);
-    const challenge = challenges.get(client);
     // A socket has one ticket at a time, and each ticket has its own challenge.
-    if (given.type === "hello" && challenge === undefined && !lobby.has(client)) {
-      challenges.set(client, randomUUID());
-      occupancy.seeks(client);
-      return send(client, { type: "challenge", challenge: challenges.get(client) as string });
-    }
-    if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
-    challenges.delete(client);
+    const challenge = given.type === "hello" ? challenges.request(client) : challenges.take(client);
+    if (challenge === undefined || lobby.has(client)) throw new RangeError("out of order");
+    occupancy.seeks(client);
+    if (given.type === "hello") return send(client, { type: "challenge", challenge });
     await submit(client, source, challenge, given);
   };
   const opened = (client: number): void => {
@@ -115,7 +113,7 @@ export function addLobby(
     subscriptions?.opened(client);
   };
   const closed = (client: number): void => {
-    challenges.delete(client);
+    challenges.take(client);
     occupancy.closed(client);
     subscriptions?.closed(client);
     lobby.remove(client);

@@ -34,6 +34,8 @@ class Network {
   isLaneCut = false;
   /** The URLs of all requests. */
   readonly urls: string[] = [];
+  /** The text of all frames that the players have sent. */
+  readonly sent: string[] = [];
 
   constructor(
     private readonly web: string,
@@ -72,6 +74,7 @@ class Network {
       },
       send: (text: string) => {
         this.counts.frames += 1;
+        this.sent.push(text);
         if (!isCut()) socket.send(text);
       },
       close: () => socket.close(),
@@ -172,6 +175,14 @@ describe("The messages of a game that is played with the SDK", () => {
     withSite(async ({ play }) => {
       await play();
       expect(await play()).to.include({ requests: 2 });
+    }),
+  );
+
+  it(
+    "include a request for a challenge only in each player's first game",
+    withSite(async ({ network, play }) => {
+      for (let game = 0; game < 3; game++) await play();
+      expect(network.sent.filter((text) => text === JSON.stringify({ type: "hello" }))).to.have.length(2);
     }),
   );
 

@@ -16,7 +16,7 @@ import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sd
 import { ask, type Server } from "../../../sdk/site/server";
 import { tablesOffered } from "../../../sdk/site/tableSettings";
 import { SIGNATURES, createPlayers } from "./accounts";
-import { clientOf, noTraffic } from "./clients";
+import { clientOf, noTraffic, type Traffic } from "./clients";
 import { CELLS, GAME_SECONDS, MOVE_MS, inParallel } from "./game";
 import { Pair } from "./pair";
 import { takeSdkSeat } from "./sdkSeat";
@@ -51,7 +51,10 @@ const ROUNDS = 3;
 
 export class Players {
   private pairs: readonly Pair[] = [];
-  private readonly sdkTraffic = noTraffic();
+  /** The messages so far of each table whose players use the SDK. */
+  private readonly sdkTraffic = new Map<Pair, Traffic>();
+  /** The messages of each of those tables' games that has ended during the measurement. */
+  private readonly sdkGames: Traffic[] = [];
   /** The time from its scheduled start until the opponent saw it, for each measured move. It is Infinity if lost. */
   private readonly latencies: Promise<number>[] = [];
   private playing: Promise<unknown> = Promise.resolve();
@@ -89,8 +92,9 @@ export class Players {
     // The SDK's tables are spread evenly among the others.
     const usesSdk = (table: number): boolean => (table * sdkTables) % tables < sdkTables;
     const tokens = new Tokens(loadTokenSecret(options.tokenSecretFile));
+    const trafficByTable = Array.from({ length: tables }, noTraffic);
     const servers = Array.from({ length: 2 * tables }, (_, number) => {
-      const traffic = usesSdk(Math.floor(number / 2)) ? this.sdkTraffic : noTraffic();
+      const traffic = trafficByTable[Math.floor(number / 2)] as Traffic;
       return clientOf(options, number, traffic, tokens.issue(CLIENT_SUBJECT + randomUUID(), CLIENT_TOKEN_SECONDS));
     });
     const players = await createPlayers(network, options.funderKey, servers);
@@ -103,7 +107,9 @@ export class Players {
         rules,
         ticket,
       }));
-      return new Pair(visits, usesSdk(table) ? takeSdkSeat : takeThinSeat);
+      const pair = new Pair(visits, usesSdk(table) ? takeSdkSeat : takeThinSeat);
+      if (usesSdk(table)) this.sdkTraffic.set(pair, trafficByTable[table] as Traffic);
+      return pair;
     });
   }
 
@@ -125,17 +131,19 @@ export class Players {
 
   /** Plays for the duration of one game, and returns the number of games that started and the SDK's messages. */
   async measure() {
-    const { sdkTraffic } = this;
-    const before = { ...sdkTraffic, games: this.games };
+    const { sdkGames } = this;
+    const gamesBefore = this.games;
     await delay(this.measureAt + GAME_MS - performance.now());
-    const perGame = (name: keyof typeof sdkTraffic): number =>
-      Number(((sdkTraffic[name] - before[name]) / this.options.sdkTables).toFixed(1));
+    const perGame = (name: keyof Traffic): number => {
+      const total = sdkGames.reduce((sum, game) => sum + game[name], 0);
+      return Number((total / sdkGames.length).toFixed(1));
+    };
     const counts = {
       requestsPerGame: perGame("requests"),
       handshakesPerGame: perGame("handshakes"),
       framesPerGame: perGame("frames"),
     };
-    return { games: this.games - before.games, counts };
+    return { games: this.games - gamesBefore, counts };
   }
 
   /** Waits for the last scheduled moves. Only the tables with the most remaining moves stay, for `playOnlyMoves`. */
@@ -173,12 +181,15 @@ export class Players {
 
   /** Plays games on a fixed schedule until the measurement ends. A game starts as soon as the previous one is paid. */
   private async play(pair: Pair, startAt: number): Promise<void> {
+    let games = 0;
     for (let dueAt = startAt + MOVE_MS; ; dueAt += MOVE_MS) {
       this.dueAts.set(pair, dueAt);
       if (pair.moves === undefined || pair.moves === CELLS.length) {
         // The previous game was settled, and this one is opened and joined.
         this.transactions += pair.moves === undefined ? 2 : 3;
+        if (games > 0) this.countMessages(pair, games > 1);
         await pair.sit();
+        games += 1;
         this.games += 1;
       }
       if (dueAt >= this.measureAt + GAME_MS) return;
@@ -189,6 +200,18 @@ export class Players {
       this.transactions += 1;
       await latency;
     }
+  }
+
+  /**
+   * Takes the messages of a table's game that has just ended, and resets the table's counts. Only whole games are
+   * counted, so that the result does not depend on where the measurement starts and ends.
+   * @param wasConnected False for the first game, in which the players also connect to the lobby.
+   */
+  private countMessages(pair: Pair, wasConnected: boolean): void {
+    const traffic = this.sdkTraffic.get(pair);
+    if (traffic === undefined) return;
+    if (wasConnected && performance.now() >= this.measureAt) this.sdkGames.push({ ...traffic });
+    Object.assign(traffic, noTraffic());
   }
 }
 
