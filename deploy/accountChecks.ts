@@ -140,13 +140,15 @@ function judge({ key, address, need }: Setting, account: Located, parameters: De
     }
   }
   if (account.kind === "unused") {
-    if (need === "permanent" && parameters.chainId === BSC_CHAIN_ID)
+    if (need === "permanent" && parameters.chainId === BSC_CHAIN_ID) {
       reject("It can never be replaced, so first create its Safe on this chain, or send a transaction from it.");
+    }
     return "has never been used on this chain. If it is a Safe, create it here first.";
   }
   if (account.kind === "contract") return "is a contract that is not a Safe. Check that it can send transactions.";
-  if (account.kind === "safe" && account.modules.length > 0)
+  if (account.kind === "safe" && account.modules.length > 0) {
     return `has modules, which can act without the owners' signatures: ${account.modules.join(", ")}.`;
+  }
   return undefined;
 }
 
@@ -164,13 +166,15 @@ function checkIndependence(
     ["SECURITY_COUNCIL", "GUARDIAN"],
   ] as const;
   return pairs.flatMap(([key, otherKey]) => {
-    const [account, other] = [accounts[key], accounts[otherKey]];
+    const account = accounts[key];
+    const other = accounts[otherKey];
     const shared = keysOf(account).filter((signer) => keysOf(other).includes(signer));
     if (shared.length === 0) return [];
     const problem = `is not independent of ${otherKey}, because they share these keys: ${shared.join(", ")}.`;
     const isCaptured = isControlledBy(account, shared) || isControlledBy(other, shared);
-    if (key === "SECURITY_COUNCIL" && isCaptured && !allowEoaMultisig)
+    if (key === "SECURITY_COUNCIL" && isCaptured && !allowEoaMultisig) {
       throwInvalid(key, `${problem} Use other owners.`);
+    }
     // Identical accounts already have a caution of their own.
     return account === other ? [] : [`${key} ${problem}`];
   });

@@ -63,10 +63,12 @@ export function readApplications(read: EnvironmentReader, { isHome, isLive, isMa
     const key = app.requiredKey?.(isHome);
     const isConfigured = key === undefined || read.optional(key) !== undefined;
     const isChosen = named?.includes(app.name) ?? isConfigured;
-    if (key !== undefined && isChosen && !isConfigured)
+    if (key !== undefined && isChosen && !isConfigured) {
       throwInvalid(key, `is required by the ${app.name} application. Set it, or remove ${app.name} from ${KEY}.`);
-    if (key !== undefined && !isChosen && isConfigured)
+    }
+    if (key !== undefined && !isChosen && isConfigured) {
       throwInvalid(key, `is set, but ${KEY} does not include ${app.name}. Add ${app.name}, or remove this value.`);
+    }
     return isChosen ? [[app.name, (isLive ? undefined : app.local) ?? app.read(read, isHome)] as const] : [];
   });
   return Object.fromEntries(entries);
@@ -75,8 +77,9 @@ export function readApplications(read: EnvironmentReader, { isHome, isLive, isMa
 /** Throws a `DeploymentError` if one of the named applications cannot run on this chain. */
 export function validateApplications(names: readonly string[], isHome: boolean): void {
   for (const app of APPLICATIONS) {
-    if (names.includes(app.name) && !canRun(app, isHome))
+    if (names.includes(app.name) && !canRun(app, isHome)) {
       throwInvalid(KEY, `${app.name} needs the home chain's contracts, but this is a remote chain. Remove it.`);
+    }
   }
 }
 
@@ -88,7 +91,8 @@ function parseNames(list: string): readonly string[] {
   const known: readonly string[] = APPLICATIONS.map(({ name }) => name);
   const names = list === "none" ? [] : list.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throwInvalid(KEY, `"${unknown}" is not an application. Use all, none, or a list of: ${known.join(", ")}.`);
+  }
   return names;
 }

@@ -103,8 +103,9 @@ async function create(
     receipt = await run.send(step, call, async () => (await run.provider.getCode(address)) !== "0x");
   }
   const code = await run.provider.getCode(address);
-  if (code === "0x")
+  if (code === "0x") {
     throw new DeploymentError(`${name} was not created at ${address}. Check transaction ${receipt?.hash}.`);
+  }
   const created: ContractDeployment = {
     address,
     block: receipt?.blockNumber ?? (await creationBlock(run, address)),
@@ -145,7 +146,8 @@ async function creationBlock(run: Run, address: string): Promise<number> {
   const { begun, contracts } = run.deploymentFile;
   const known = [begun, ...Object.values(contracts).map(({ block }) => block)].filter((block) => block !== undefined);
   const floor = known.length === 0 ? undefined : Math.max(...known);
-  let [without, has] = [(floor ?? 0) - 1, await run.provider.getBlockNumber()];
+  let without = (floor ?? 0) - 1;
+  let has = await run.provider.getBlockNumber();
   try {
     while (has - without > 1) {
       const middle = Math.floor((without + has) / 2);

@@ -10,7 +10,8 @@ export interface Finding {
 }
 
 export function finding(subject: string, expected: unknown, found: unknown): Finding {
-  const [wanted, present] = [String(expected), String(found)];
+  const wanted = String(expected);
+  const present = String(found);
   return { subject, expected: wanted, found: present, verdict: wanted === present ? "same" : "different" };
 }
 

@@ -100,12 +100,14 @@ function readValues(file: string): Readonly<Record<string, string>> {
   } catch (cause) {
     return reject(`is not valid YAML: ${(cause as Error).message.trim()}`, cause);
   }
-  if (typeof content !== "object" || content === null || Array.isArray(content))
+  if (typeof content !== "object" || content === null || Array.isArray(content)) {
     return reject("must consist of KEY: value pairs.");
+  }
   const values: Record<string, string> = {};
   for (const [key, value] of Object.entries(content)) {
-    if (!NETWORK_KEYS.includes(key))
+    if (!NETWORK_KEYS.includes(key)) {
       reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
+    }
     if (typeof value === "string") values[key] = value.trim();
     // An empty value counts as unset, and the default is to deploy all applications.
     else if (key === "APPS" && Array.isArray(value) && value.length === 0) values[key] = "none";

@@ -80,7 +80,8 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   await checkExternal(provider, parameters.apps);
   const addresses: Partial<Record<ContractName, string>> = {};
   const [missing, present]: [ContractName[], ContractName[]] = [[], []];
-  let [gas, expectedGas] = [0n, 0n];
+  let gas = 0n;
+  let expectedGas = 0n;
   const factor = await repricingFactorOf(provider, deployer);
   // EIP-8037 raises the price of new state, and exempts that gas from the cap on transactions.
   const gasCap = factor === 1n ? MAX_TRANSACTION_GAS : ((await provider.getBlock("latest"))?.gasLimit ?? 0n);
@@ -168,8 +169,9 @@ async function isAdmin(
 }
 
 function requireAtMost(name: ContractName, what: string, bytes: number, limit: number): void {
-  if (bytes > limit)
+  if (bytes > limit) {
     throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
+  }
 }
 
 /** Applies the gateway's own check: the epoch must not have expired or exceed the maximum validity period. */

@@ -23,7 +23,8 @@ export async function rollupSetup({
   if (parameters === undefined) return [];
   if (contracts === undefined) throw new DeploymentError("Rollup is not deployed yet. Deploy the contracts first.");
   const { rollup, vault } = contracts;
-  const [target, encode] = [await rollup.getAddress(), rollup.interface];
+  const target = await rollup.getAddress();
+  const encode = rollup.interface;
   const calls = [
     encode.encodeFunctionData("setVault", [await vault.getAddress()]),
     encode.encodeFunctionData("setL1QueueGasPrice", [parameters.l1QueueGasPrice]),
@@ -64,8 +65,9 @@ export async function missingGrants(
       const all = await selectorsOf(artifacts, name, functions);
       const present = await Promise.all(all.map((selector) => manager.getTargetFunctionRole(target, selector)));
       const missing = all.filter((_, index) => present[index] !== role.id);
-      if (missing.length > 0)
+      if (missing.length > 0) {
         calls.push(encode.encodeFunctionData("setTargetFunctionRole", [target, missing, role.id]));
+      }
     }
     if (role.cancelledBy !== undefined && (await manager.getRoleGuardian(role.id)) !== role.cancelledBy) {
       calls.push(encode.encodeFunctionData("setRoleGuardian", [role.id, role.cancelledBy]));
@@ -91,8 +93,9 @@ async function selectorsOf(
   const contract = interfaceOf(abi);
   return functions.map((wanted) => {
     const found = contract.getFunction(wanted);
-    if (found === null)
+    if (found === null) {
       throw new DeploymentError(`${name} has no function ${wanted}. Correct the entry in deploy/roles/roles.ts.`);
+    }
     return found.selector;
   });
 }

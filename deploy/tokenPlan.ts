@@ -10,8 +10,9 @@ export function vaultOf(token: TokenContracts, reserve: Reserve): TokenContracts
 
 /** Returns the staking pool of each reward stream. */
 export function poolsOf({ nodeStaking, cosStaking }: DeployedContracts) {
-  if (nodeStaking === undefined || cosStaking === undefined)
+  if (nodeStaking === undefined || cosStaking === undefined) {
     throw new DeploymentError("The staking pools are not deployed yet. Deploy the contracts first.");
+  }
   return { nodes: nodeStaking, cos: cosStaking };
 }
 
@@ -25,7 +26,8 @@ export function tokenPlanSetup(setup: Setup): readonly string[] {
   if (token === undefined || parameters.token === undefined) return [];
   const { release, streams, reserves } = parameters.token;
   const { cos, ecosystemVault, releaseSchedule } = token;
-  const [encode, pools] = [ecosystemVault.interface, poolsOf(setup)];
+  const encode = ecosystemVault.interface;
+  const pools = poolsOf(setup);
   const transfers = [
     { vault: ecosystemVault, to: releaseSchedule, amount: release.budget },
     ...RESERVES.map((name) => ({

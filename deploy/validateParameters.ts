@@ -29,8 +29,9 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     );
   }
   if (registry === undefined) {
-    if (genesis.epoch === 0n)
+    if (genesis.epoch === 0n) {
       throwInvalid("GENESIS_EPOCH", "must not be 0 on a remote chain. Set it to the home chain's current epoch.");
+    }
     const size = BigInt(genesis.signers.length);
     if (size < minSigners) {
       throwInvalid(
@@ -46,16 +47,21 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     validateRegistry(registry, minSigners, accounts);
     validateNodeTerms(registry.nodes, parameters.chainId);
   }
-  if ((token === undefined) !== (registry === undefined))
+  if ((token === undefined) !== (registry === undefined)) {
     throwInvalid("HOME_CHAIN", "COS and the validator registry must be deployed together.");
-  if ((delegation === undefined) !== (registry === undefined))
+  }
+  if ((delegation === undefined) !== (registry === undefined)) {
     throwInvalid("HOME_CHAIN", "delegation and COS must be deployed together.");
-  if ((revenue === undefined) !== (token === undefined))
+  }
+  if ((revenue === undefined) !== (token === undefined)) {
     throwInvalid("HOME_CHAIN", "revenue sharing and COS must be deployed together.");
-  if ((games === undefined) !== (revenue === undefined))
+  }
+  if ((games === undefined) !== (revenue === undefined)) {
     throwInvalid("HOME_CHAIN", "games and revenue sharing must be deployed together.");
-  if ((rollup === undefined) !== (games === undefined))
+  }
+  if ((rollup === undefined) !== (games === undefined)) {
     throwInvalid("HOME_CHAIN", "the rollup and games must be deployed together.");
+  }
   validateApplications(Object.keys(parameters.apps), registry !== undefined);
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
@@ -65,8 +71,9 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId)
+    if (chainId === parameters.chainId) {
       throwInvalid("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
+    }
     if (reached.has(chainId)) throwInvalid("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
     reached.add(chainId);
   }
@@ -98,8 +105,9 @@ function sharedPowers({ multisig, guardian, council }: DeploymentParameters): re
 /** On BSC's mainnet, rejects the shortcuts that a test network may take with the administrators' accounts. */
 function requireSeparatePowers(parameters: DeploymentParameters): void {
   if (parameters.chainId !== BSC_CHAIN_ID) return;
-  if (parameters.allowEoaMultisig)
+  if (parameters.allowEoaMultisig) {
     throwInvalid("ALLOW_EOA_MULTISIG", "must be false on BSC's mainnet, where no single key may hold the roles.");
+  }
   for (const [key, problem] of sharedPowers(parameters)) throwInvalid(key, problem);
 }
 

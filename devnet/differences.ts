@@ -27,8 +27,12 @@ export const LOCAL = {
   stake: 0.1,
   /** All local visitors share one IP address, so the per-IP limits are raised here and in the next three sections. */
   sponsor: {
-    ...{ gift: 1, dailyGifts: 2_000, dailyGas: 100, maxFastWithdrawal: 1_000 },
-    ...{ ipPercent: 100, accountsPerIp: 10_000 },
+    gift: 1,
+    dailyGifts: 2_000,
+    dailyGas: 100,
+    maxFastWithdrawal: 1_000,
+    ipPercent: 100,
+    accountsPerIp: 10_000,
   },
   /**
    * Scripts and tests often have no token, so they all count as one client here and in the next sections. A token costs

@@ -257,7 +257,8 @@ async function deployBoth(
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
   const homeOptions = optionsOf(home, {
-    ...{ ...atHome, ...(sitePort !== undefined && { games: LIVE_GAMES }) },
+    ...atHome,
+    ...(sitePort !== undefined && { games: LIVE_GAMES }),
     rollup: atHome.rollup && { ...atHome.rollup, ...window },
     apps: await chooseApps(atHome, apps, (app) => app.homeParameters?.(home.account(ACCOUNTS.faucet))),
   });

@@ -64,8 +64,9 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
     if (once) await runOnce(network, webApp, tokens, signal);
     else {
       const seeds = LOCAL_APPLICATIONS.map(({ name }) => seed(name));
-      for (const work of [...seeds, stockShop()])
+      for (const work of [...seeds, stockShop()]) {
         work.catch((error: unknown) => signal.aborted || say(`example data failed: ${String(error)}`));
+      }
       await runLive(network, webApp, tokens, signal);
     }
   } finally {

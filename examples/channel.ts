@@ -45,7 +45,8 @@ async function main(): Promise<boolean> {
       lifeSeconds: 100n * CHALLENGE_SECONDS,
       nonce,
     });
-    const [friendly, disputed] = [channelOf(BigInt(Date.now())), channelOf(BigInt(Date.now()) + 1n)];
+    const friendly = channelOf(BigInt(Date.now()));
+    const disputed = channelOf(BigInt(Date.now()) + 1n);
     const venue = { chainId: chain.chainId, channels: chain.channels };
     console.log(`Tic-tac-toe is game ${chain.gameId} at ${chain.rules}; channels are at ${chain.channels}.`);
 

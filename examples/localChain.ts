@@ -86,7 +86,8 @@ async function deployGame(deployer: Signer, provider: Provider) {
   const channels = await deploy("contracts/game/StateChannels", registry);
 
   const games = new ContractClient(registry, GAME_REGISTRY, provider);
-  const [source, callGas] = [await deploy("contracts/game/samples/TicTacToe"), BigInt(SAMPLE_CALL_GAS.TicTacToe)];
+  const source = await deploy("contracts/game/samples/TicTacToe");
+  const callGas = BigInt(SAMPLE_CALL_GAS.TicTacToe);
   await games.write(deployer, "registerGame", [source, RAKE_BPS, callGas, "local", 1n]);
   const { rules } = await games.read("rulesForNew", [1n]);
   return { gameId: 1n, rules, callGas, engine, channels };

@@ -18,8 +18,9 @@ function worthOf(text: string, at: number): number {
  */
 export function hexToBytes(text: string): Uint8Array {
   const length = (text.length - 2) / 2;
-  if (!text.startsWith("0x") || !Number.isInteger(length))
+  if (!text.startsWith("0x") || !Number.isInteger(length)) {
     throw new RangeError(`expected 0x-prefixed hex of even length: ${text}`);
+  }
   const bytes = new Uint8Array(length);
   for (let index = 0; index < length; index++) {
     const high = worthOf(text, 2 + 2 * index);

@@ -17,8 +17,15 @@ export const SENTINEL = "0x0000000000000000000000000000000000000001";
  * `verifyingContract`.
  */
 export const SAFE_TX = {
-  ...{ to: "address", value: "uint256", data: "bytes", operation: "uint8" },
-  ...{ safeTxGas: "uint256", baseGas: "uint256", gasPrice: "uint256", gasToken: "address", refundReceiver: "address" },
+  to: "address",
+  value: "uint256",
+  data: "bytes",
+  operation: "uint8",
+  safeTxGas: "uint256",
+  baseGas: "uint256",
+  gasPrice: "uint256",
+  gasToken: "address",
+  refundReceiver: "address",
   nonce: "uint256",
 } as const;
 
@@ -41,8 +48,16 @@ export function safeTransaction(calls: readonly SafeCall[], nonce: bigint) {
   const batch = { to: SAFE_CONTRACTS.MultiSendCallOnly, data: SAFE.encodeFunctionData("multiSend", [concat(packed)]) };
   const { to, value, data } = calls.length === 1 ? (calls[0] as SafeCall) : { ...batch, value: 0n };
   return {
-    ...{ to, value, data, operation: calls.length === 1 ? 0 : 1 },
-    ...{ safeTxGas: 0n, baseGas: 0n, gasPrice: 0n, gasToken: ZeroAddress, refundReceiver: ZeroAddress, nonce },
+    to,
+    value,
+    data,
+    operation: calls.length === 1 ? 0 : 1,
+    safeTxGas: 0n,
+    baseGas: 0n,
+    gasPrice: 0n,
+    gasToken: ZeroAddress,
+    refundReceiver: ZeroAddress,
+    nonce,
   };
 }
 

@@ -9,6 +9,7 @@ export async function useFastKeccak(): Promise<void> {
   keccak256.register(await createKeccak256());
   // Detect a broken build of the module by the known hash of empty input.
   const empty = "0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470";
-  if (keccak256(getBytes("0x")) !== empty)
+  if (keccak256(getBytes("0x")) !== empty) {
     throw new Error("The WebAssembly implementation of keccak256 failed its self-test.");
+  }
 }

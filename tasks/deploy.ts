@@ -82,8 +82,9 @@ withSessionParams(
         `The roles on chain differ from deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`,
       );
     }
-    if (!left.complete)
+    if (!left.complete) {
       say("This RPC endpoint does not serve logs. Run `roles` and `verify:state` with one that does.");
+    }
     say(
       `${used} gas used, ${formatEther(paid)} native tokens paid. Deployer ${deploymentFile.deployer} holds no role.`,
     );

@@ -40,8 +40,9 @@ export class NamedAccounts {
           "name:show prints on the home chain.",
       );
     }
-    if (holder === ZeroAddress)
+    if (holder === ZeroAddress) {
       throw new TaskError(`--${key} ${value}: not an address, and the name is not registered. Check the spelling.`);
+    }
     this.say(`${value} resolves to ${holder}`);
     this.holders.set(name, this.holders.get(name) ?? holder);
     return holder;
@@ -51,11 +52,12 @@ export class NamedAccounts {
   async requireUnchanged(): Promise<void> {
     for (const [name, before] of this.holders) {
       const now = await this.holderOf(name);
-      if (now !== before)
+      if (now !== before) {
         throw new TaskError(
           `The name ${name} has just moved from ${before} to ${now}, so the transaction was not sent. Check the ` +
             "address before you try again.",
         );
+      }
     }
   }
 

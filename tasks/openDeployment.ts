@@ -52,8 +52,9 @@ export const addressesOf = (deploymentFile: DeploymentFile): Addresses => Addres
 /** Connects to the COS token and the contracts that distribute it. Throws unless connected to the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {
   const { token } = await openDeployment(session);
-  if (token === undefined)
+  if (token === undefined) {
     throw new TaskError(`COS is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  }
   return token;
 }
 

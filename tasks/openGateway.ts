@@ -13,8 +13,9 @@ export async function openGateway(session: Session): Promise<GatewayClient> {
 
 /** Returns the address of the gateway on another chain. Throws if there is no lane from that chain. */
 export async function remoteGatewayOf(gateway: GatewayClient, chainId: bigint): Promise<string> {
-  if (!(await gateway.remoteChainIds()).includes(chainId))
+  if (!(await gateway.remoteChainIds()).includes(chainId)) {
     throw new TaskError(`There is no lane from chain ${chainId} to this chain. Check the message and --network.`);
+  }
   return (await gateway.lane(chainId)).remoteGateway;
 }
 

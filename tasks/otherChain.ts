@@ -48,11 +48,12 @@ export async function onOtherChain<Result>(
   const provider = new JsonRpcProvider(url, Network.from(chainId), options);
   try {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
-    if (served !== chainId)
+    if (served !== chainId) {
       throw new TaskError(
         `--${key} ${named}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ` +
           `${chainId}.`,
       );
+    }
     return await action(provider);
   } finally {
     provider.destroy();

@@ -9,10 +9,11 @@ export function parseUrl(key: string, url: string): string {
 }
 
 export function parseAccount(key: string, value: string): string {
-  if (!isAddress(value))
+  if (!isAddress(value)) {
     throw new TaskError(
       `--${key} ${value}: not an address. Check that it has 40 hex digits and a valid checksum (letter case).`,
     );
+  }
   return getAddress(value);
 }
 
@@ -36,8 +37,9 @@ export function parseTime(key: string, value: string): bigint {
 /** Parses a chain ID. It must be nonzero and fit in the 64 bits that the message formats allow. */
 export function parseChainId(key: string, value: string): bigint {
   const chainId = parseWhole(key, value);
-  if (chainId === 0n || chainId >= 1n << 64n)
+  if (chainId === 0n || chainId >= 1n << 64n) {
     throw new TaskError(`--${key} ${value}: a chain ID must be between 1 and 2^64 - 1.`);
+  }
   return chainId;
 }
 
@@ -49,8 +51,9 @@ export function parseNumber(key: string, value: string): bigint {
 
 /** Parses a percentage such as "2.5" into basis points. Throws if it exceeds `max` basis points. */
 export function parseBps(key: string, value: string, max = 10_000n): bigint {
-  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value))
+  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) {
     throw new TaskError(`--${key} ${value}: not a percentage. Use a number with at most two decimals, such as 2.5.`);
+  }
   const bps = parseUnits(value, 2);
   if (bps > max) throw new TaskError(`--${key} ${value}: at most ${formatUnits(max, 2)} percent is allowed.`);
   return bps;
@@ -58,8 +61,9 @@ export function parseBps(key: string, value: string, max = 10_000n): bigint {
 
 /** Parses a decimal token amount such as "12.5" into the token's base units. */
 export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
-  if (!/^\d+(\.\d+)?$/.test(value))
+  if (!/^\d+(\.\d+)?$/.test(value)) {
     throw new TaskError(`--${key} ${value}: not an amount. Use a decimal number, such as 12.5.`);
+  }
   try {
     return parseUnits(value, decimals);
   } catch (cause) {

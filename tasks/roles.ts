@@ -23,7 +23,8 @@ withLogParam(
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: LogArgs, hre): Promise<RoleTable & { readonly suspensions: readonly Suspension[] }> => {
     const session = await openSession(hre, args);
-    const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
+    const deploymentFile = await loadDeployed(session);
+    const parameters = await networkParameters(session);
     const { provider, artifacts, say } = session;
     const table = await withExplainedErrors(session, () =>
       readRoleTable({ provider, artifacts, parameters, deploymentFile }),
@@ -40,8 +41,9 @@ withLogParam(
       `${row.member.padEnd(widths.member)} ${row.delay}`;
     say(line("", HEAD).trimEnd());
     for (const row of rows) say(line(MARKS[row.verdict], row).trimEnd());
-    for (const { account, until } of suspensions)
+    for (const { account, until } of suspensions) {
       say(`SUSPENDED: the security council has stopped ${account} from scheduling calls until ${formatTime(until)}`);
+    }
     await session.said();
 
     const different = rows.filter(({ verdict }) => verdict !== "same");

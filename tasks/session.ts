@@ -142,11 +142,12 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
 }
 
 async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
-  if (!process.stdin.isTTY)
+  if (!process.stdin.isTTY) {
     throw new TaskError(
       `${hre.network.name} is a live network, and there is no terminal to ask for confirmation. To continue, ` +
         "add --yes.",
     );
+  }
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const response = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
   terminal.close();
@@ -204,24 +205,27 @@ function chooseSigner(
   from: string | undefined,
 ): TaskSigner {
   const first = signers[0];
-  if (first === undefined)
+  if (first === undefined) {
     throw new TaskError(
       `The network ${hre.network.name} has no account to send from. Configure one as described in .env.example.`,
     );
+  }
   if (from === undefined) return first;
   if (/^\d+$/.test(from)) {
     const found = signers[Number(from)];
-    if (found === undefined)
+    if (found === undefined) {
       throw new TaskError(
         `--from ${from}: there is no account with this index. The network has ${signers.length} accounts, ` +
           "numbered from 0.",
       );
+    }
     return found;
   }
   const wanted = parseAccount("from", from);
   const found = signers.find((signer) => signer.address === wanted);
-  if (found === undefined)
+  if (found === undefined) {
     throw new TaskError(`--from ${wanted}: no key is configured for this account on this network.`);
+  }
   return found;
 }
 

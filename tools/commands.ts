@@ -53,8 +53,9 @@ async function main(): Promise<number> {
   const [command, subject, ...args] = process.argv.slice(2);
   const programs = Object.entries<readonly string[]>(COMMANDS[command as keyof typeof COMMANDS]);
   const program = programs.find(([name]) => name === subject)?.[1];
-  if (program === undefined)
+  if (program === undefined) {
     throw new Error(`usage: npm run ${command} -- ${programs.map(([name]) => name).join("|")}`);
+  }
   await compileContracts();
   return runNode([...program, ...args]);
 }

@@ -65,13 +65,15 @@ function selectivePreloading() {
   const plugin: Plugin = {
     name: "selective-preloading",
     generateBundle(_options, files) {
-      for (const file of Object.values(files))
+      for (const file of Object.values(files)) {
         if (
           file.type === "chunk" &&
           !RARELY_OPENED.test(file.facadeModuleId ?? "") &&
           file.moduleIds.some((id) => PRELOADED.test(id))
-        )
+        ) {
           preloaded.add(file.fileName);
+        }
+      }
     },
   };
   return { plugin, resolveDependencies: (file: string, imports: string[]) => (preloaded.has(file) ? imports : []) };
@@ -80,7 +82,8 @@ function selectivePreloading() {
 async function buildWebApp(): Promise<void> {
   // Vite is an ES module and this file is CommonJS, so it needs a dynamic import.
   const { build } = await import("vite");
-  const [samples, world] = [packSamples(), packWorld()];
+  const samples = packSamples();
+  const world = packWorld();
   // Game boards are bundled separately, but use no package that the web app does not.
   const bundled: string[] = [];
   const collect = {
@@ -121,7 +124,11 @@ async function buildWebApp(): Promise<void> {
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(paths));
   await bundle({
     entryPoints: [join(__dirname, "serviceWorker/serviceWorker.ts")],
-    ...{ bundle: true, minify: true, outfile: join(DRAFT, "service-worker.js"), target: "es2022", format: "iife" },
+    bundle: true,
+    minify: true,
+    outfile: join(DRAFT, "service-worker.js"),
+    target: "es2022",
+    format: "iife",
     define: { PAGE_SEGMENTS: JSON.stringify([...new Set(paths.map((path) => path.split("/")[1]))]) },
   });
   writeFileSync(join(DRAFT, "licences.txt"), licencesOf(bundled));
@@ -147,7 +154,12 @@ function mergeChinese(): { readonly path: string; readonly json: string } {
 async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
     entryPoints: [join(__dirname, "src/features/world/standalone.tsx")],
-    ...{ bundle: true, minify: true, write: false, outdir: "unused", target: "es2022", format: "iife" },
+    bundle: true,
+    minify: true,
+    write: false,
+    outdir: "unused",
+    target: "es2022",
+    format: "iife",
   });
   const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);
   const hash = createHash("sha256").update(script).digest("base64");

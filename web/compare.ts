@@ -38,7 +38,8 @@ export async function differencesOf(origin: string, build: string): Promise<read
         redirect: "manual",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      const [served, built] = [Buffer.from(await response.arrayBuffer()), readFileSync(join(build, file))];
+      const served = Buffer.from(await response.arrayBuffer());
+      const built = readFileSync(join(build, file));
       // A site adds a link preview to some pages.
       const textOf = (bytes: Buffer): string => withoutPreview(bytes.toString("latin1"));
       const isSame = file === "index.html" ? textOf(served) === textOf(built) : served.equals(built);
@@ -51,8 +52,9 @@ export async function differencesOf(origin: string, build: string): Promise<read
 
 /** Entry point of `npm run compare:web`. */
 async function main([origin = ""]: readonly string[]): Promise<void> {
-  if (!/^https?:\/\//.test(origin))
+  if (!/^https?:\/\//.test(origin)) {
     throw new Error("give the site's address: npm run compare:web -- https://play.example");
+  }
   const differences = await differencesOf(origin, await ensureBuilt("web"));
   if (differences.length === 0) return console.log(`${origin} serves exactly the pages of this checkout.`);
   console.log(differences.join("\n"));

@@ -20,8 +20,9 @@ const KEY = "ITEM_LOCKBOX";
 function readItems(read: EnvironmentReader, isHome: boolean): ItemParameters {
   if (isHome) return {};
   const [chainId, address, rest] = read.optional(KEY)?.split(":") ?? [];
-  if (chainId === undefined || address === undefined || rest !== undefined)
+  if (chainId === undefined || address === undefined || rest !== undefined) {
     throwInvalid(KEY, "must be the home chain's ItemLockbox as chainId:address.");
+  }
   return { lockbox: { chainId: parseInteger(KEY, chainId), address: parseAddress(KEY, address) } };
 }
 

@@ -16,8 +16,9 @@ const KEY = "MINING_COMMISSION_BPS";
 
 function readMining(read: EnvironmentReader): MiningParameters {
   const commissionBps = read.integer(KEY, DEFAULTS.commissionBps);
-  if (commissionBps === 0n || commissionBps > 1_000n)
+  if (commissionBps === 0n || commissionBps > 1_000n) {
     throwInvalid(KEY, `must be from 1 to 1000 basis points, but is ${commissionBps}.`);
+  }
   return { commissionBps };
 }
 

@@ -17,8 +17,9 @@ const KEY = "POLL_SECONDS";
 
 function readPolls(read: EnvironmentReader): PollParameters {
   const pollSeconds = Object.values(read.integers(KEY, "registration", "voting") ?? DEFAULTS.pollSeconds);
-  if (pollSeconds.some((each) => each < HOUR || each > 30n * DAY))
+  if (pollSeconds.some((each) => each < HOUR || each > 30n * DAY)) {
     throwInvalid(KEY, "each period must be from 3600 seconds (1 hour) to 2592000 seconds (30 days).");
+  }
   return { pollSeconds };
 }
 

@@ -72,7 +72,8 @@ export const WORLD_APP = {
     },
   ],
   async verify({ addresses, connect }, { landPrice, complaintFee }) {
-    const [world, files] = [await connect(CONTRACTS.World), await connect(CONTRACTS.Files)];
+    const world = await connect(CONTRACTS.World);
+    const files = await connect(CONTRACTS.Files);
     const registry = await connect(CORE_CONTRACTS.GameRegistry);
     const { developer } = await registry.gameOf(await world.GAME());
     return [

@@ -80,8 +80,9 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
     if (known !== undefined) return known;
     const { input, output } = await infoAt(infoPath);
     const compiled = output.contracts[source]?.[contract];
-    if (compiled === undefined)
+    if (compiled === undefined) {
       throw new DeploymentError(`${pointer} refers to a build that does not contain ${contract}. Compile again.`);
+    }
     const { compiler, sources } = JSON.parse(compiled.metadata) as {
       readonly compiler: { readonly version: string };
       readonly sources: Readonly<Record<string, unknown>>;

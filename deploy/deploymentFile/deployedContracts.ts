@@ -108,8 +108,9 @@ export async function connectContracts(
   };
   const all = async <Names extends Group>(names: Names): Promise<Connected<Names>> => {
     const missing = Object.values(names).find((name) => contracts[name] === undefined);
-    if (missing !== undefined)
+    if (missing !== undefined) {
       throw new DeploymentError(`${missing} is not deployed on ${network}. Run \`npx hardhat deploy\` first.`);
+    }
     return (await ifDeployed(names)) as Connected<Names>;
   };
   return {

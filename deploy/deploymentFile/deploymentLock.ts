@@ -10,8 +10,9 @@ import { DeploymentError } from "../deploymentError";
 export async function withDeploymentLock<Result>(path: string, action: () => Promise<Result>): Promise<Result> {
   await mkdir(dirname(path), { recursive: true });
   const lock = await FolderLock.take(`${path}.lock`);
-  if (lock === undefined)
+  if (lock === undefined) {
     throw new DeploymentError(`Another task is writing to ${path}. Wait for it to finish, then try again.`);
+  }
   try {
     return await action();
   } finally {

@@ -18,7 +18,8 @@ const UNRELATED = ":(exclude)deploy/deployments";
 export function buildOrigin(compilations: CompilationSource): (name: ContractName) => Promise<Origin> {
   const commit = checkedOut();
   return async (name) => {
-    const [{ compiler }, found] = [await compilations(name), await commit];
+    const { compiler } = await compilations(name);
+    const found = await commit;
     return found === undefined ? { compiler } : { compiler, commit: found };
   };
 }

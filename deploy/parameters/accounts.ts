@@ -30,21 +30,23 @@ export class AccountRules {
    */
   require(key: string, account: string): void {
     if (account === ZeroAddress) throwInvalid(key, "must not be the zero address.");
-    if (account === this.deployer)
+    if (account === this.deployer) {
       throwInvalid(
         key,
         `must not be the deployer ${account}, which keeps no roles or funds from the deployment. Use another account.`,
       );
+    }
     this.requireSecret(key, account);
   }
 
   /** Throws if the network is live and the account is a development account, whose private key is public. */
   requireSecret(key: string, account: string): void {
-    if (this.known.has(account))
+    if (this.known.has(account)) {
       throw new DeploymentError(
         `${account} is a development account whose private key is public. Use another account.`,
         { key },
       );
+    }
   }
 
   requireSecretDeployer(): void {

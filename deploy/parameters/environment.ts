@@ -90,10 +90,11 @@ function missingValueMessage(purpose: string): string {
 }
 
 export function parseAddress(key: string, value: string): string {
-  if (!isAddress(value))
+  if (!isAddress(value)) {
     throw new DeploymentError(`"${value}" is not an address. Check that it has 40 hex digits and a valid checksum.`, {
       key,
     });
+  }
   const address = getAddress(value);
   if (address === ZeroAddress) throw new DeploymentError("must not be the zero address.", { key });
   return address;

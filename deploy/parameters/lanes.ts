@@ -82,8 +82,9 @@ function readFees(read: EnvironmentReader, defaults: LaneFees): LaneFees {
     [perGas, 32n],
     [perByte, 32n],
   ] as const) {
-    if (amount >> bits !== 0n)
+    if (amount >> bits !== 0n) {
       throw new DeploymentError(`${amount} mwei is too large. It must fit in ${bits} bits.`, { key: "LANE_FEES" });
+    }
   }
   return { base, perGas, perByte };
 }

@@ -70,7 +70,8 @@ const LOCAL_ROLLUP: Values = {
  * Sanity limits for the bond and the challenge period. A larger value is probably a typo, or was entered in wei or
  * seconds instead of BNB or days.
  */
-const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
+const MAX_BOND = parseEther("10000");
+const MAX_CHALLENGE_SECONDS = 30n * DAY;
 
 /**
  * Sanity limit for a deposit cap. It is above the supply of BNB and of COS, so a larger value was probably entered in
@@ -79,7 +80,8 @@ const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
 const MAX_DEPOSIT_CAP = parseEther("1000000000000");
 
 /** `RollupVault.MAX_REPAYMENT_BPS` and `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
-const [MAX_REPAYMENT_BPS, MAX_L1_QUEUE_GAS_PRICE] = [2_000n, 1_000_000_000n];
+const MAX_REPAYMENT_BPS = 2_000n;
+const MAX_L1_QUEUE_GAS_PRICE = 1_000_000_000n;
 
 export function localRollup(multisig: string, sequencer: string | undefined): RollupParameters {
   return { ...LOCAL_ROLLUP, sequencer, repaid: sequencer ?? multisig };
@@ -107,8 +109,9 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
  */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
-  if (bond === 0n)
+  if (bond === 0n) {
     throwInvalid("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
+  }
   if (bond > MAX_BOND) {
     throwInvalid(
       "SEQUENCER_BOND",
@@ -121,10 +124,12 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
       `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`,
     );
   }
-  if (challengeSeconds === 0n)
+  if (challengeSeconds === 0n) {
     throwInvalid("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
-  if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE)
+  }
+  if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE) {
     throwInvalid("L1_QUEUE_GAS_PRICE", `must be at most ${MAX_L1_QUEUE_GAS_PRICE} wei, but is ${l1QueueGasPrice}.`);
+  }
   if (repaymentBps > MAX_REPAYMENT_BPS) {
     throwInvalid("POSTING_REPAYMENT_BPS", `must be at most ${MAX_REPAYMENT_BPS} basis points, but is ${repaymentBps}.`);
   }

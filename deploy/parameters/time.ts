@@ -7,7 +7,8 @@ export const DAY = 86_400n;
  * The range of plausible start times, from the year 2020 to 2100. A value outside it is probably in milliseconds, or a
  * typo.
  */
-const [MIN_START, MAX_START] = [1_577_836_800n, 4_102_444_800n];
+const MIN_START = 1_577_836_800n;
+const MAX_START = 4_102_444_800n;
 
 /** Returns true if `seconds` is a plausible start time, as a Unix timestamp in seconds. */
 export function isStart(seconds: bigint): boolean {

@@ -116,7 +116,8 @@ const LIVE_REWARD_EPOCH = DAY;
 const MAX_NODE_CAP = 1_000_000n;
 /** The minimum price of a cellular node. A smaller value was probably entered in BNB instead of wei. */
 const MIN_PRICE = parseUnits("1", "gwei");
-const [MIN_ADMISSION_BPS, MAX_ADMISSION_BPS] = [5_000n, 9_999n];
+const MIN_ADMISSION_BPS = 5_000n;
+const MAX_ADMISSION_BPS = 9_999n;
 
 /** Returns the stake of a core node, in wei of BNB. */
 export function corePriceOf({ cellularPrice }: NodeParameters): bigint {
@@ -185,8 +186,9 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   if (nodes.coreOpensAt > nodes.cellularCap) {
     throwInvalid("CORE_OPENS_AT", `must not exceed CELLULAR_CAP (${nodes.cellularCap}), but is ${nodes.coreOpensAt}.`);
   }
-  if (nodes.coreCap < count)
+  if (nodes.coreCap < count) {
     throwInvalid("CORE_CAP", `must be at least ${count}, the number of genesis operators, but is ${nodes.coreCap}.`);
+  }
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
     throwInvalid(
       "ADMISSION_BPS",

@@ -69,11 +69,9 @@ export async function tokenSubject(
   provider: Provider,
   { token, symbol, homeChainId, transaction }: TokenCreation,
 ): Promise<SourceSubject> {
-  const [sent, codeHash, gateway] = [
-    await provider.getTransaction(transaction),
-    await factory.CREATION_CODE_HASH(),
-    await factory.GATEWAY(),
-  ];
+  const sent = await provider.getTransaction(transaction);
+  const codeHash = await factory.CREATION_CODE_HASH();
+  const gateway = await factory.GATEWAY();
   const params = paramsIn(factory, sent?.data ?? "0x", (found, creationCode) => {
     return found.symbol === symbol && found.homeChainId === homeChainId && keccak256(creationCode) === codeHash;
   });

@@ -185,8 +185,9 @@ export class AdminTxReader {
     const until = (logs: readonly ChainLog[]): boolean => {
       for (const log of [...logs].reverse()) {
         const event = this.read(log);
-        for (const [subject] of event === undefined ? [] : this.expectedOf(event))
+        for (const [subject] of event === undefined ? [] : this.expectedOf(event)) {
           if (!setBy.has(subject)) setBy.set(subject, log.transactionHash);
+        }
       }
       return different.every(({ subject }) => setBy.has(subject));
     };
@@ -213,8 +214,9 @@ export class AdminTxReader {
   private read({ address, topics, data }: ContractLog): AdminEvent | undefined {
     const contract = this.contracts.get(getAddress(address));
     const parsed = contract?.abi.parseLog({ topics, data });
-    if (contract === undefined || parsed == null || EXPECTED_STATE[contract.name]?.[parsed.name] === undefined)
+    if (contract === undefined || parsed == null || EXPECTED_STATE[contract.name]?.[parsed.name] === undefined) {
       return undefined;
+    }
     return { contract: contract.name, event: parsed.name, args: namedArgs(parsed.args) };
   }
 

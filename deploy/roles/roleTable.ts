@@ -147,7 +147,8 @@ async function foundAbilities(
   }
   for (const role of roles) {
     if (role === ADMIN_ROLE) continue;
-    const [guardian, admin] = [await accessManager.getRoleGuardian(role), await accessManager.getRoleAdmin(role)];
+    const guardian = await accessManager.getRoleGuardian(role);
+    const admin = await accessManager.getRoleAdmin(role);
     if (guardian !== ADMIN_ROLE) add(found, guardian, cancelling(role));
     if (admin !== ADMIN_ROLE) add(found, admin, membersOf(role));
   }
@@ -186,11 +187,13 @@ function rowsOf(
   const rows: RoleRow[] = [];
   for (const ability of [...new Set([...wanted, ...present])].sort()) {
     const row = { role: roleName(role), ability };
-    const [isWanted, isPresent] = [wanted.has(ability), present.has(ability)];
+    const isWanted = wanted.has(ability);
+    const isPresent = present.has(ability);
     const verdict = isWanted ? (isPresent ? "same" : "missing") : "extra";
     if (meant.size === 0 && held.size === 0) rows.push({ ...row, account: "", member: NOBODY, delay: "", verdict });
     for (const account of new Set([...meant.keys(), ...held.keys()])) {
-      const [delay, actual] = [meant.get(account), held.get(account)];
+      const delay = meant.get(account);
+      const actual = held.get(account);
       const member = names.has(account) ? `${account} ${names.get(account)}` : account;
       const line = { ...row, account, member, delay: actual ?? delay ?? "" };
       if (isPresent && actual !== undefined) {

@@ -14,7 +14,8 @@ export type Fees =
 export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigint): Promise<Fees> {
   const min = defaultMinGasPrice(chainId);
   if (chosen !== undefined && chosen < min) {
-    const [offered, taken] = [formatUnits(chosen, "gwei"), formatUnits(min, "gwei")];
+    const offered = formatUnits(chosen, "gwei");
+    const taken = formatUnits(min, "gwei");
     throw new DeploymentError(`is ${offered} gwei, but chain ${chainId} requires at least ${taken} gwei.`, {
       key: "GAS_PRICE",
     });
@@ -44,7 +45,8 @@ export function noMoreThan(max: bigint, fees: () => Promise<Fees>): () => Promis
       const present = (maxFeePerGas - maxPriorityFeePerGas) / 2n + maxPriorityFeePerGas;
       if (present <= max) return { maxFeePerGas: max, maxPriorityFeePerGas };
     }
-    const [asked, agreed] = [formatUnits(priceOf(offered), "gwei"), formatUnits(max, "gwei")];
+    const asked = formatUnits(priceOf(offered), "gwei");
+    const agreed = formatUnits(max, "gwei");
     throw new DeploymentError(
       `the RPC endpoint now suggests ${asked} gwei, more than the ${agreed} gwei shown at the start. ` +
         "Run the command again to continue at the new price, or set GAS_PRICE to a fixed price in gwei.",

@@ -77,8 +77,9 @@ export async function sendOnce(options: SendOptions, transaction: FixedTransacti
         throw new TransactionRejected("nonceUsed", message, error);
       }
       if (kind === "unanswered") unanswered += 1;
-      if (!isTemporary || attempt === ATTEMPTS || unanswered === UNANSWERED_ATTEMPTS)
+      if (!isTemporary || attempt === ATTEMPTS || unanswered === UNANSWERED_ATTEMPTS) {
         throw kind === "unanswered" || kind === "other" ? error : new TransactionRejected(kind, message, error);
+      }
       await onRetry?.(message);
     }
   }
@@ -118,7 +119,8 @@ async function findMined(
   start: number,
 ): Promise<TransactionResponse | undefined> {
   const sender = (await signer.getAddress()).toLowerCase();
-  let [number, pollsSinceMined] = [start + 1, 0];
+  let number = start + 1;
+  let pollsSinceMined = 0;
   // A few more polls follow once the nonce is mined, because a node behind a load balancer may lack the newest blocks.
   for (let polls = 0; polls < MAX_POLLS && pollsSinceMined < ATTEMPTS && number <= start + MAX_BLOCKS;) {
     // A failed request counts as a poll. Throwing its error would hide that the transaction may have been sent.

@@ -43,10 +43,8 @@ export async function awaitPending({ signer, provider, pollMs }: Sending): Promi
   await until(
     pollMs,
     async () => {
-      const [mined, sent] = [
-        await provider.getTransactionCount(account, "latest"),
-        await provider.getTransactionCount(account, "pending"),
-      ];
+      const mined = await provider.getTransactionCount(account, "latest");
+      const sent = await provider.getTransactionCount(account, "pending");
       return sent <= mined ? true : undefined;
     },
     `${account} still has pending transactions after 10 minutes. Run the command again once they are mined ` +

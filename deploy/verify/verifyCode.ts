@@ -127,9 +127,11 @@ function isDecided(
 ): boolean {
   const events = adminTxs.flatMap((adminTx) => adminTx.events).filter(({ contract }) => contract === name);
   const decided = new Set(events.flatMap(({ args }) => Object.values(args).map(String)));
-  const [present, created] = [leavesOf(wanted), leavesOf(recorded)];
+  const present = leavesOf(wanted);
+  const created = leavesOf(recorded);
   return [...new Set([...present.keys(), ...created.keys()])].every((place) => {
-    const [now, before] = [present.get(place), created.get(place)];
+    const now = present.get(place);
+    const before = created.get(place);
     return now === before || decided.has(now ?? before ?? "");
   });
 }

@@ -21,7 +21,8 @@ export async function verifyLanes(
     findings.push(finding(`lane ${chainId} paused`, false, state.paused));
     findings.push(finding(`lane ${chainId} minimum gas`, 0n, state.minGas));
     const lane = parameters.lanes.find((each) => each.chainId === chainId);
-    const [fees, limits] = [`lane ${chainId} fees`, `lane ${chainId} limits`];
+    const fees = `lane ${chainId} fees`;
+    const limits = `lane ${chainId} limits`;
     if (lane !== undefined || decided.has(fees)) {
       findings.push(
         finding(fees, formatLaneFees(lane?.fees ?? NO_FEES), formatLaneFees(await gateway.laneFees(chainId))),

@@ -83,7 +83,8 @@ async function verifyOtherSequencers(
   provider: Provider,
 ): Promise<readonly Finding[]> {
   const subject = "other sequencers";
-  const [named, vaultSet] = [rollup.interface.getEvent("SequencerSet"), rollup.interface.getEvent("VaultSet")];
+  const named = rollup.interface.getEvent("SequencerSet");
+  const vaultSet = rollup.interface.getEvent("VaultSet");
   const address = await rollup.getAddress();
   const topics = [[named.topicHash, vaultSet.topicHash]];
   const { logs, failure } = await logHistoryOf(provider).search({ address, topics }, { from: BigInt(firstBlock) });

@@ -29,13 +29,12 @@ async function verifyLockbox(
   if ((await provider.getCode(lockbox.address)) === "0x") return [];
   const name = lockboxName(lockbox);
   const [address, , , links] = lockbox.args;
-  const [contract, token] = [
-    await connect("Lockbox", lockbox.address, provider, artifacts),
-    await connect("QSC", address, provider, artifacts),
-  ];
+  const contract = await connect("Lockbox", lockbox.address, provider, artifacts);
+  const token = await connect("QSC", address, provider, artifacts);
   // Read both values at the same block, because a bridge transfer between two reads would look like a loss.
   const at = { blockTag: await provider.getBlockNumber() };
-  const [locked, balance] = [await contract.locked(at), await token.balanceOf(lockbox.address, at)];
+  const locked = await contract.locked(at);
+  const balance = await token.balanceOf(lockbox.address, at);
   const decimals = await token.decimals();
   const amount = (units: bigint): string => `${formatUnits(units, decimals)} ${lockbox.symbol}`;
   const limits = links.map(async ({ chainId }): Promise<Finding> => {

@@ -34,7 +34,8 @@ async function verifyReserves(token: TokenContracts, { reserves }: TokenParamete
   const findings: Finding[] = [];
   for (const name of RESERVES) {
     const { vesting, start, duration } = reserves[name];
-    const [wallet, subject] = [token.reserves[name], `vesting of the ${name} reserve`];
+    const wallet = token.reserves[name];
+    const subject = `vesting of the ${name} reserve`;
     const received = (await token.cos.balanceOf(wallet)) + (await wallet["released(address)"](token.cos));
     findings.push(
       finding(`${subject}: beneficiary`, vaultOf(token, name).target, await wallet.owner()),
@@ -52,7 +53,8 @@ async function verifyStreams(deployment: Deployment, { streams }: TokenParameter
   const findings: Finding[] = [];
   for (const name of STREAMS.filter((each) => streams[each].amount > 0n)) {
     const { amount, start, duration } = streams[name];
-    const [pool, end] = [poolsOf(deployment)[name], start + duration];
+    const pool = poolsOf(deployment)[name];
+    const end = start + duration;
     const contract = name === "nodes" ? "NodeStaking" : "COSStaking";
     findings.push(atLeast(`${contract} reward end`, end, await pool.emissionEnd()));
     if ((await timeOf("latest")) >= end) continue;

@@ -114,7 +114,8 @@ export class Pool {
     if (nonce < Number(count)) throw new RpcFailure(`nonce too low: next nonce ${Number(count)}, tx nonce ${nonce}`);
     const waiting = this.blobs.at(from, nonce) ?? (pooled && asTransaction(pooled));
     if (waiting?.hash === hash) throw new RpcFailure("already known");
-    const [cost, funds] = [costOf(transaction), BigInt(balance)];
+    const cost = costOf(transaction);
+    const funds = BigInt(balance);
     if (funds < cost) {
       const shown = `balance ${funds}, tx cost ${cost}, overshot ${cost - funds}`;
       throw new RpcFailure(`insufficient funds for gas * price + value: ${shown}`);

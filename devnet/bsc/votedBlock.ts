@@ -117,7 +117,9 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
   const hash = headerHash({ ...header, ...shown, ...added });
   const block = {
     ...shown,
-    ...{ added, epochLength, voteInterval },
+    added,
+    epochLength,
+    voteInterval,
     number,
     hash,
     timestamp,

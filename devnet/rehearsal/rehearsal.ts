@@ -28,7 +28,8 @@ async function runChain(signal: AbortSignal): Promise<void> {
     options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
     allowPositionals: true,
   });
-  const [port, chainId] = [Number(values.port ?? 0), Number(values["chain-id"])];
+  const port = Number(values.port ?? 0);
+  const chainId = Number(values["chain-id"]);
   const wrong = accounts.find((account) => !isAddress(account));
   if (wrong !== undefined) throw new Error(`${wrong} is not an address; ${USAGE}`);
   if (!Number.isInteger(port) || !Number.isInteger(chainId)) throw new Error(USAGE);
@@ -37,7 +38,8 @@ async function runChain(signal: AbortSignal): Promise<void> {
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
     throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use. Set another with --port.`) : error;
   });
-  const [deployer, guardian] = [Wallet.createRandom(), Wallet.createRandom()];
+  const deployer = Wallet.createRandom();
+  const guardian = Wallet.createRandom();
   await node.rpc("anvil_autoImpersonateAccount", [true]);
   for (const account of [deployer.address, guardian.address, ...accounts]) {
     await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(INITIAL_BALANCE)]);

@@ -16,7 +16,8 @@ export async function rehearseSafe(args: string[]): Promise<void> {
     allowPositionals: true,
   });
   const [path, ...others] = positionals;
-  const [url, days] = [process.env.REHEARSAL_NODE, Number(values.days)];
+  const url = process.env.REHEARSAL_NODE;
+  const days = Number(values.days);
   if (path === undefined || others.length > 0 || !Number.isInteger(days)) throw new Error(USAGE);
   if (url === undefined) throw new Error("REHEARSAL_NODE is not set. Run: . .data/rehearsal/environment.sh");
   const provider = new ReceiptProvider(url, undefined, { staticNetwork: true });

@@ -16,11 +16,9 @@ import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 
 const ARTIFACTS = "@safe-global/safe-smart-account/build/artifacts/contracts";
-const [SINGLETON, FACTORY, MULTI_SEND] = [
-  "SafeL2.sol/SafeL2",
-  "proxies/SafeProxyFactory.sol/SafeProxyFactory",
-  "libraries/MultiSendCallOnly.sol/MultiSendCallOnly",
-];
+const SINGLETON = "SafeL2.sol/SafeL2";
+const FACTORY = "proxies/SafeProxyFactory.sol/SafeProxyFactory";
+const MULTI_SEND = "libraries/MultiSendCallOnly.sol/MultiSendCallOnly";
 const DELEGATE_CALL = 1;
 
 /** A test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains. */

@@ -34,7 +34,8 @@ export async function giveTestFunds(
   { gold, frost, cos }: LocalTokens,
   to: string,
 ): Promise<void> {
-  const [atHome, atRemote] = [home.account(ACCOUNTS.faucet), remote.account(ACCOUNTS.faucet)];
+  const atHome = home.account(ACCOUNTS.faucet);
+  const atRemote = remote.account(ACCOUNTS.faucet);
   // Reset the nonces, because an earlier request that failed may have left a gap.
   for (const faucet of [atHome, atRemote]) faucet.reset();
   const sent = [

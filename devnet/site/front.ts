@@ -56,12 +56,23 @@ export async function startFront(port = PORT): Promise<Front> {
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
   let opened: { readonly site: Upstreams; readonly controls: Controls } | undefined;
-  const [origin, filesOrigin] = [`http://localhost:${chosen}`, `http://127.0.0.1:${chosen}`];
+  const origin = `http://localhost:${chosen}`;
+  const filesOrigin = `http://127.0.0.1:${chosen}`;
   const own = await buildWeb(
     {
-      ...{ origin, filesOrigin },
-      ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory, network: () => network },
-      ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, rpcUrl: NOWHERE, otherChains: {} },
+      origin,
+      filesOrigin,
+      ...webSettings.parse({}),
+      host: "",
+      port: 0,
+      appDirectory,
+      network: () => network,
+      sequencer: NOWHERE,
+      sponsor: NOWHERE,
+      indexer: NOWHERE,
+      files: NOWHERE,
+      rpcUrl: NOWHERE,
+      otherChains: {},
     },
     systemClock,
     createLog({ operator: "front", level: "silent" }, process.stdout),

@@ -36,8 +36,11 @@ export async function startHaproxy({ port, ...options }: LocalProxyOptions): Pro
   const proxy = await Haproxy.start({ configFile: HAPROXY_CONFIG, ...options, bind, origin });
   endWithParent(proxy.child);
   return {
-    ...{ origin, pid: proxy.child.pid as number, stop: () => proxy.stop() },
-    ...{ metrics: () => proxy.metrics(), command: (line) => proxy.command(line) },
+    origin,
+    pid: proxy.child.pid as number,
+    stop: () => proxy.stop(),
+    metrics: () => proxy.metrics(),
+    command: (line) => proxy.command(line),
   };
 }
 
@@ -50,7 +53,9 @@ export function selfSignedCertificate(
   folder: string,
   hosts: readonly string[] = ["localhost", "127.0.0.1"],
 ): { readonly certificate: string; readonly ca: string; readonly key: string } {
-  const [certificate, ca, key] = [join(folder, "site.pem"), join(folder, "site.crt"), join(folder, "site.key")];
+  const certificate = join(folder, "site.pem");
+  const ca = join(folder, "site.crt");
+  const key = join(folder, "site.key");
   const names = hosts.map((host) => `${isIP(host) === 0 ? "DNS" : "IP"}:${host}`).join();
   const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=local".split(" ");
   const files = ["-out", ca, "-keyout", key];

@@ -17,8 +17,13 @@ import { until } from "./passTime";
 
 /** The settings that `site init` writes in place of those in `LOCAL`. */
 const BEHIND_PROXY = {
-  ...{ web: { proxies: ["127.0.0.1"] }, stake: undefined },
-  ...{ indexer: {}, files: {}, nostr: {}, sequencer: {}, sponsor: {} },
+  web: { proxies: ["127.0.0.1"] },
+  stake: undefined,
+  indexer: {},
+  files: {},
+  nostr: {},
+  sequencer: {},
+  sponsor: {},
 };
 
 /** A site that runs on a local network, as started by `npm run site -- run`. */
@@ -79,8 +84,12 @@ export async function startLocalSite(
   });
   const local = options.hasDefaultLimits === true ? BEHIND_PROXY : LOCAL;
   const file = {
-    ...{ name: NAME, stake: local.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
-    ...{ origin: options.origin, filesOrigin: options.filesOrigin },
+    name: NAME,
+    stake: local.stake,
+    tokens: listed(chains, tokens),
+    monitor: { port: monitor },
+    origin: options.origin,
+    filesOrigin: options.filesOrigin,
     shopkeeper: options.shopkeeper,
     tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
     chains: [
@@ -115,7 +124,10 @@ export async function startLocalSite(
       ready,
     );
   return {
-    ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
+    url: `http://127.0.0.1:${web}`,
+    listening,
+    ready,
+    stop: () => supervisor.stop(),
     config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
     pids: async () => pidsOf(await report()),

@@ -78,7 +78,8 @@ async function restoreSigners({ home, remote }: LocalChains, move: (seconds: num
  * before the clocks moved would count as offline for the whole time.
  */
 async function skipPeriods({ home }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
-  const [liveness, delegation] = [present(home.deployment.liveness), present(home.deployment.delegation)];
+  const liveness = present(home.deployment.liveness);
+  const delegation = present(home.deployment.delegation);
   const address = await liveness.getAddress();
   await move(Number((CLOSED_PERIODS + 1n) * (await liveness.PERIOD())));
   const period = (await delegation.currentRewardEpoch()) - CLOSED_PERIODS;

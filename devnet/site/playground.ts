@@ -73,8 +73,14 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
   const shopkeeper = Wallet.createRandom();
   try {
     const options = {
-      ...{ ...given, artifacts: await artifacts(), sitePort: await freePort(), shopkeeper: shopkeeper.address },
-      ...{ operators: OPERATORS, blockTime: LOCAL.chains.blockSeconds, isFunded: true, apps },
+      ...given,
+      artifacts: await artifacts(),
+      sitePort: await freePort(),
+      shopkeeper: shopkeeper.address,
+      operators: OPERATORS,
+      blockTime: LOCAL.chains.blockSeconds,
+      isFunded: true,
+      apps,
     };
     const deployed = await deployLocalNetwork(options);
     stops.push(() => deployed.stop());
@@ -86,7 +92,8 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     );
     webApp.done("the contracts");
     const standIn = (name: ProviderName) => startStandIn(name, webApp.url, given.directory);
-    const [google, apple] = [await standIn("google"), await standIn("apple")];
+    const google = await standIn("google");
+    const apple = await standIn("apple");
     stops.push(google.stop, apple.stop);
     const identity = { google: google.settings, apple: apple.settings };
     const origins = { origin: webApp.url, filesOrigin: webApp.filesOrigin };
@@ -122,7 +129,8 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
 }
 
 function seederOf(apps: readonly LocalApplication[], context: Omit<Seeding, "pass" | "seed">): Playground["seed"] {
-  const [started, mutex] = [new Map<ApplicationName, Promise<void>>(), new Mutex()];
+  const started = new Map<ApplicationName, Promise<void>>();
+  const mutex = new Mutex();
   const seed: Playground["seed"] = (name, pass = (seconds) => waitOut(context.network, seconds)) => {
     const app = apps.find((each) => each.name === name);
     if (app === undefined) return Promise.reject(new Error(`This network does not have the ${name} application.`));

@@ -18,7 +18,8 @@ export async function startPrivateServer(site: string, directory: string, owner?
     stdio: ["ignore", "ignore", "inherit"],
   });
   endWithParent(child);
-  const [url, exited] = [`http://127.0.0.1:${port}`, once(child, "exit")];
+  const url = `http://127.0.0.1:${port}`;
+  const exited = once(child, "exit");
   const status = async () => (await (await fetch(`${url}/file-server`)).json()) as FileServerStatus;
   await until("the private host", async () => (await status().catch(() => undefined))?.copiedAt !== undefined);
   return { url, status, stop: () => Promise.all([child.kill("SIGKILL"), exited]) };

@@ -127,7 +127,8 @@ async function payAtOnce(
   to: number,
 ): Promise<readonly Receipt[]> {
   const nonce = await api.nonce(account.index);
-  const [holder, owner] = [account.index, getBytes(wallet.address)];
+  const holder = account.index;
+  const owner = getBytes(wallet.address);
   const transaction: Transaction = { kind: "Transfer", from: balance, to, amount: PAYMENT };
   const body = encodeTransaction(transaction);
   const leafContext = await leafContextFor(api, transaction);

@@ -81,10 +81,8 @@ export class ScriptedPlayer {
  */
 export async function playScriptedMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
-  const [stake, players] = [
-    BigInt((await networkOf(server)).stake),
-    [new ScriptedPlayer(server), new ScriptedPlayer(server)],
-  ];
+  const stake = BigInt((await networkOf(server)).stake);
+  const players = [new ScriptedPlayer(server), new ScriptedPlayer(server)];
   const ticket = {
     ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(
       -1,

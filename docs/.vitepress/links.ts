@@ -16,7 +16,8 @@ function resolveLink(open: Token, close: Token, page: string): void {
   const file = posix.join("docs", posix.dirname(page), decodeURI(path));
   if (!existsSync(new URL(file, ROOT))) throw new Error(`docs/${page} links to ${file}, which does not exist.`);
 
-  const [target, hash] = [PROJECT_PAGES[file] ?? file, anchor === undefined ? "" : `#${anchor}`];
+  const target = PROJECT_PAGES[file] ?? file;
+  const hash = anchor === undefined ? "" : `#${anchor}`;
   if (target.startsWith("docs/") && target.endsWith(".md")) {
     open.attrSet("href", `${target.slice("docs".length).replace(/\/README\.md$/, "/index.md")}${hash}`);
   } else if (SOURCE_URL !== undefined) {

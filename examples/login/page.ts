@@ -23,14 +23,14 @@ async function main(): Promise<void> {
   document.querySelector("code")!.textContent = player.address;
 
   say("Waiting for somebody else: open this page in a private window.");
-  const [network, game] = [
-    await ask<ReadyNetwork>(server, "/network"),
-    await ask<GameWithRules>(server, `/games/${GAME_ID}`),
-  ];
-  const [ticket, { signal }] = [tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1), new AbortController()];
+  const network = await ask<ReadyNetwork>(server, "/network");
+  const game = await ask<GameWithRules>(server, `/games/${GAME_ID}`);
+  const ticket = tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1);
+  const { signal } = new AbortController();
   const session = ticket && (await findTable({ server, player, ticket, signal }));
   if (session === undefined) return;
-  const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
+  const rules = await rulesOfCode(game.code, game.callGas);
+  const forcing = forcingAt(server, network, session);
   const table = new Table({ api: player.api, player, session, agreed: ticket, rules, store, forcing, onView: show });
   cells.forEach((cell, at) => (cell.onclick = () => table.play({ move: toBeHex(at, 1) })));
   await watch(server, table, session, signal);
@@ -39,16 +39,19 @@ async function main(): Promise<void> {
 function show({ position, seat = 0, due, isProvisional }: TableView): void {
   if (position === undefined) return;
   const view = ticTacToe.read(getBytes(position.state));
-  const [share, isMyTurn] = [ticTacToe.result(view)?.[seat], position.canPlay && due.includes(seat)];
+  const share = ticTacToe.result(view)?.[seat];
+  const isMyTurn = position.canPlay && due.includes(seat);
   cells.forEach((cell, at) => {
     cell.textContent = "XO"[view.cells[at] ?? 2] ?? "·";
     cell.disabled = !isMyTurn || view.cells[at] !== undefined;
   });
-  if (share === undefined) say(isMyTurn ? "Your turn." : "Their turn.");
-  else
+  if (share === undefined) {
+    say(isMyTurn ? "Your turn." : "Their turn.");
+  } else {
     say(
       `${share === 5_000 ? "A draw." : share > 0 ? "You win." : "You lose."}${isProvisional ? " (Provisional)" : ""}`,
     );
+  }
 }
 
 main().catch((error: Error) => say(`That did not work (${error.message}). Load the page again.`));

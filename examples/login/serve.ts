@@ -28,10 +28,8 @@ export async function serveExample(site: string) {
     response.writeHead(200, { "content-type": type }).end(body);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const [url, stop] = [
-    `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
-    () => server.close().closeAllConnections(),
-  ];
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const stop = () => server.close().closeAllConnections();
   try {
     const gameId = await publishAt(site, url);
     const define = { SITE: JSON.stringify(site), GAME_ID: `${gameId}` };

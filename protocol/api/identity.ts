@@ -95,10 +95,17 @@ export function loginMessage(
       : `Log in to game ${Number(asked.get("client_id"))} at ${recipientOf(`${asked.get("redirect_uri")}`)}.`;
   const time = (seconds: number): string => new Date(1_000 * seconds).toISOString();
   return [
-    ...[`${new URL(site.origin).host} wants you to sign in with your Ethereum account:`, address, "", statement, ""],
-    ...[`URI: ${site.origin}${IDENTITY_PATH}`, "Version: 1", `Chain ID: ${site.chainId}`],
+    `${new URL(site.origin).host} wants you to sign in with your Ethereum account:`,
+    address,
+    "",
+    statement,
+    "",
+    `URI: ${site.origin}${IDENTITY_PATH}`,
+    "Version: 1",
+    `Chain ID: ${site.chainId}`,
     `Nonce: ${nonce.replace(/[^0-9a-z]/g, "")}`,
-    ...[`Issued At: ${time(issuedAt)}`, `Expiration Time: ${time(issuedAt + PROOF_SECONDS)}`],
+    `Issued At: ${time(issuedAt)}`,
+    `Expiration Time: ${time(issuedAt + PROOF_SECONDS)}`,
     ...(query === undefined ? [] : [`Request ID: ${id(query)}`]),
   ].join("\n");
 }

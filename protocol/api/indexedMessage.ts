@@ -29,8 +29,9 @@ export function packMessage({
       .toString(16)
       .padStart(2 * bytes, "0");
   const head = [hex(seq, 8), sender.slice(2), recipient.slice(2), hex(gasLimit, 4), hex(deadline, 5)];
-  if (head.map(({ length }) => length).join() !== "16,40,40,8,10")
+  if (head.map(({ length }) => length).join() !== "16,40,40,8,10") {
     throw new RangeError("a message field is out of range");
+  }
   return `0x${head.join("")}${reclaimable ? "01" : "00"}${payload.slice(2)}`;
 }
 

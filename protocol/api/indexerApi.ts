@@ -411,8 +411,17 @@ export const orderSchema = z
   .object({
     hash,
     order: z.object({
-      ...{ side: count, maker: address, taker: address, id: amount, amount, token: address, unitPrice: amount },
-      ...{ maxFeeBps: amount, expiry: amount, salt: amount, counter: amount },
+      side: count,
+      maker: address,
+      taker: address,
+      id: amount,
+      amount,
+      token: address,
+      unitPrice: amount,
+      maxFeeBps: amount,
+      expiry: amount,
+      salt: amount,
+      counter: amount,
     }),
     signature: hex,
   })
@@ -421,8 +430,14 @@ export type IndexedOrder = z.infer<typeof orderSchema>;
 
 const questSchema = z
   .object({
-    ...{ id: count, until: time, played: count, won: count, achievements: amount.describe("Bits.") },
-    ...{ item: amount, amount, left: count.describe("Players who can still claim it.") },
+    id: count,
+    until: time,
+    played: count,
+    won: count,
+    achievements: amount.describe("Bits."),
+    item: amount,
+    amount,
+    left: count.describe("Players who can still claim it."),
   })
   .describe("A quest of `GameQuests`.");
 export type IndexedQuest = z.infer<typeof questSchema>;

@@ -23,7 +23,11 @@ export const withoutPreview = (html: string): string => html.replace(PREVIEW, "$
 /** Returns a page whose Open Graph tags (https://ogp.me) describe the given preview. */
 export function withPreview(html: string, { title, description, url, image }: LinkPreview): string {
   const properties = {
-    ...{ "og:type": "website", "og:title": title, "og:description": description, "og:url": url, "og:image": image },
+    "og:type": "website",
+    "og:title": title,
+    "og:description": description,
+    "og:url": url,
+    "og:image": image,
     "twitter:card": "summary_large_image",
   };
   const tags = Object.entries(properties).map(

@@ -105,7 +105,12 @@ export const settingsOf = ({
   lifeSeconds,
   allowsItems,
 }: TableSettings): TableSettings => ({
-  ...{ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems },
+  gameId,
+  stake,
+  seats,
+  moveSeconds,
+  lifeSeconds,
+  allowsItems,
 });
 
 /**
@@ -114,7 +119,8 @@ export const settingsOf = ({
  */
 export const rematchOf = (settings: TableSettings, table: string, owners: readonly string[]): MatchmakingTicket => ({
   ...settingsOf(settings),
-  ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
+  room: table,
+  players: [...owners.slice(1), ...owners.slice(0, 1)],
 });
 
 /** Returns a ticket in a canonical form. The lobby only matches tickets for which it is the same. */

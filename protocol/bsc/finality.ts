@@ -209,8 +209,9 @@ export class BscFinality {
 
   private verify({ bits, signature, target, digest }: Votes): void {
     const { keys, size } = this.setFor(target.number);
-    if (bits >> BigInt(size) !== 0n)
+    if (bits >> BigInt(size) !== 0n) {
       throw new FinalityError("MALFORMED", "the votes include a validator that is not in the set");
+    }
     const voters = keys.usable.flatMap((usable, member) =>
       usable && ((bits >> BigInt(member)) & 1n) === 1n ? [member] : [],
     );

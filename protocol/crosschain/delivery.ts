@@ -55,8 +55,9 @@ export function decodeDelivery(packed: string): Delivery {
   const length = dataLength(packed);
   let cursor = 0;
   const take = (count: number): string => {
-    if (cursor + count > length)
+    if (cursor + count > length) {
       throw new RangeError(`the delivery is truncated: it has ${length} bytes, expected at least ${cursor + count}`);
+    }
     cursor += count;
     return `0x${packed.slice(2 + 2 * (cursor - count), 2 + 2 * cursor)}`;
   };
@@ -89,8 +90,9 @@ export function decodeDelivery(packed: string): Delivery {
     failures: takeUint(32),
     payout: getAddress(take(20)),
   }));
-  if ((length - cursor) % 32 !== 0)
+  if ((length - cursor) % 32 !== 0) {
     throw new RangeError(`the delivery has ${length - cursor} unexpected trailing bytes`);
+  }
   const resultsAfter = takeMany((length - cursor) / 32, () => take(32));
   return { header, payout, signers, accBefore, signatures, messages, messagesAfter, results, resultsAfter };
 }

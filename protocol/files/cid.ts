@@ -15,7 +15,8 @@ export const MAX_FILE_BYTES = 64 * BLOCK_BYTES;
 /** Matches a base32 CIDv1 of a raw or dag-pb block with a SHA-256 hash. */
 export const CID = /^baf(krei|ybei)[a-h][a-z2-7]{50}[aeimquy4]$/;
 
-const [RAW, DAG_PB] = [0x55, 0x70];
+const RAW = 0x55;
+const DAG_PB = 0x70;
 const CID_BYTES = 36;
 const BASE_32 = "abcdefghijklmnopqrstuvwxyz234567";
 
@@ -82,7 +83,8 @@ export const isRoot = (cid: string): boolean => cid.startsWith("bafybei");
 export function leavesOf(root: Uint8Array): readonly string[] {
   const leaves: string[] = [];
   // In each link, the second byte is the length, and the CID starts at the fifth byte.
-  for (let at = 0; root[at] === 0x12; at += 2 + (root[at + 1] as number))
+  for (let at = 0; root[at] === 0x12; at += 2 + (root[at + 1] as number)) {
     leaves.push(textOf(root.subarray(at + 4, at + 4 + CID_BYTES)));
+  }
   return leaves;
 }

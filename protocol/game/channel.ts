@@ -186,7 +186,8 @@ export function initialState(channel: Channel, venue: ChannelVenue): ChannelStat
 /** Concatenates signatures in the form that the contract expects. Throws a `RangeError` if one is not 64 bytes long. */
 export function packSignatures(signatures: readonly string[]): string {
   const odd = signatures.findIndex((each) => dataLength(each) !== 64);
-  if (odd >= 0)
+  if (odd >= 0) {
     throw new RangeError(`signature ${odd} has ${dataLength(signatures[odd] as string)} bytes, expected 64`);
+  }
   return concat(signatures);
 }

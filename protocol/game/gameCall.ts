@@ -67,8 +67,9 @@ export function isPlayerCount(players: bigint): boolean {
  * malformed. The padding after the state is ignored.
  */
 export function readState(returnData: Uint8Array): Uint8Array | undefined {
-  if (returnData.length < 96 || returnData.length > 64 + MAX_STATE_BYTES || word(returnData, 0) !== 32n)
+  if (returnData.length < 96 || returnData.length > 64 + MAX_STATE_BYTES || word(returnData, 0) !== 32n) {
     return undefined;
+  }
   const length = word(returnData, 32);
   if (length === 0n || length > BigInt(MAX_STATE_BYTES)) return undefined;
   if (returnData.length !== 64 + Math.ceil(Number(length) / 32) * 32) return undefined;

@@ -11,7 +11,8 @@ export const encodeLog = (moves: readonly Uint8Array[]): string =>
 
 /** Returns the moves of an input log, or undefined if it ends in the middle of a move. */
 export function decodeLog(log: string): Uint8Array[] | undefined {
-  const [bytes, moves] = [hexToBytes(log), [] as Uint8Array[]];
+  const bytes = hexToBytes(log);
+  const moves = [] as Uint8Array[];
   let at = 0;
   while (at < bytes.length) {
     const end = at + 1 + (bytes[at] ?? 0);

@@ -11,8 +11,13 @@ import { tagOf, type NostrEvent } from "./nostr";
  * from NIP-51 (lists). `table` is an ephemeral kind for chat messages at a game table.
  */
 export const CHAT_KINDS = {
-  ...{ profile: 0, message: 14, wrap: 1_059, relays: 10_050 },
-  ...{ blocked: 10_000, set: 30_000, table: 24_373 },
+  profile: 0,
+  message: 14,
+  wrap: 1_059,
+  relays: 10_050,
+  blocked: 10_000,
+  set: 30_000,
+  table: 24_373,
 } as const;
 
 export const CHAT_LIMITS = {
@@ -67,8 +72,10 @@ export interface ChatRealm {
 }
 
 const domainOf = ({ chainId, rollup }: ChatRealm) => ({
-  ...{ name: "COS GameNet chat", version: "1" },
-  ...{ chainId, verifyingContract: rollup },
+  name: "COS GameNet chat",
+  version: "1",
+  chainId,
+  verifyingContract: rollup,
 });
 
 /**

@@ -49,8 +49,13 @@ export type Pose = readonly [x: number, y: number, z: number, turn: number];
 
 /** Schema of an event (NIP-01). It does not check the signature. */
 export const eventSchema = z.object({
-  ...{ id: hex32, pubkey: hex32, created_at: whole, kind: whole },
-  ...{ tags: z.array(z.array(z.string())), content: z.string(), sig: matching(/^[0-9a-f]{128}$/) },
+  id: hex32,
+  pubkey: hex32,
+  created_at: whole,
+  kind: whole,
+  tags: z.array(z.array(z.string())),
+  content: z.string(),
+  sig: matching(/^[0-9a-f]{128}$/),
 });
 export type NostrEvent = z.output<typeof eventSchema>;
 
@@ -66,7 +71,9 @@ const realm = { chainId: whole, assets: accountSchema };
 export const relayInfoSchema = z.object({ ...realm, self: hex32 });
 
 const voucherSchema = z.object({
-  ...{ ...realm, account: accountSchema, until: whole },
+  ...realm,
+  account: accountSchema,
+  until: whole,
   signature: matching(/^0x[0-9a-fA-F]{128,130}$/),
 });
 /** An account's signed statement that a Nostr key may act on its behalf until the Unix time `until`. */

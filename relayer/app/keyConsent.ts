@@ -28,8 +28,9 @@ export async function signConsent(
   const source = config.nextSigner ?? config.signer;
   const home = config.chains.find(({ registry }) => registry !== undefined);
   if (source === undefined) throw configError(["signer: Configure the signing key that you want to register."]);
-  if (home?.registry === undefined)
+  if (home?.registry === undefined) {
     throw configError(["chains: Add the home chain, which has the validator registry."]);
+  }
   const key = await openKey(source, options);
   // A registration cannot be undone, so make sure first that the signer can do the key's work.
   if (key instanceof RemoteKey) await key.requireTypedData("validator", new AbortController().signal);

@@ -73,13 +73,17 @@ export function startMonitor(
   });
   const deps = {
     ...context,
-    ...{ config: seen, readiness },
+    config: seen,
+    readiness,
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
     sender: [...txManagers.values()][0]?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
   const checks = relayerChecks(config, {
-    ...{ clock, balances: store.balances, sender: deps.sender, access: isIdle ? new Map() : deps.access },
+    clock,
+    balances: store.balances,
+    sender: deps.sender,
+    access: isIdle ? new Map() : deps.access,
     schedules: store.schedules,
     signers: context.signers.map(({ address }) => address),
   });

@@ -50,7 +50,14 @@ export async function openContext(
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
   return {
-    ...{ config, log, metrics, clock: systemClock, store, signers, senderKey, signerMonitor },
+    config,
+    log,
+    metrics,
+    clock: systemClock,
+    store,
+    signers,
+    senderKey,
+    signerMonitor,
     peers: new PeerList(config),
     readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })])),
     txManagers: senderKey === undefined ? new Map() : txManagersOf(config, { wallet: senderKey, store, log, metrics }),

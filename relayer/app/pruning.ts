@@ -19,7 +19,9 @@ export function startPruning(deps: Deps): Role {
   const loop = (chainId: bigint, plan: PruningJob<VerifiedBlock>["plan"], signal: AbortSignal): Promise<void> =>
     keepPruning(
       {
-        ...{ plan, clock, pollMs: chainOf(config, chainId).pollMs },
+        plan,
+        clock,
+        pollMs: chainOf(config, chainId).pollMs,
         finalized: (until) => (readers.get(chainId) as Reader).finalized(until),
         onError: (error) => observeFailure(deps, "pruning", { kind: "failed", error }),
       },
@@ -48,7 +50,8 @@ async function planLane(
   sourceBlock: VerifiedBlock,
   signal: AbortSignal,
 ): Promise<readonly PruningStep[]> {
-  const [source, target] = [readers.get(lane.sourceChainId) as Reader, readers.get(lane.targetChainId) as Reader];
+  const source = readers.get(lane.sourceChainId) as Reader;
+  const target = readers.get(lane.targetChainId) as Reader;
   const ackSeqAt = async (reader: Reader, gateway: string, remote: bigint, block: VerifiedBlock): Promise<bigint> => {
     const response = await reader.callAt(gateway, GATEWAY.encodeFunctionData("laneState", [remote]), block, signal);
     return decodeCallResult(GATEWAY, "laneState", response).ackSeq;

@@ -42,7 +42,8 @@ export async function quorumReserve(
     }),
   );
   const absent = found.flat();
-  const [ready, needed] = [signers.length - absent.length, quorumOf(signers.length)];
+  const ready = signers.length - absent.length;
+  const needed = quorumOf(signers.length);
   const counted = `${ready} of ${signers.length} signers are ready, ${needed} are needed`;
   return {
     reserve: ready - needed,

@@ -77,11 +77,12 @@ function senderOf(
       const fields = { chain: chain.name, ...event };
       if (event.kind === "sending") metrics.sending.set(labels, 1);
       if (event.kind === "replaced") metrics.sending.set(labels, 0);
-      if ("alert" in event)
+      if ("alert" in event) {
         return log.error(
           fields,
           "sender lease held by a process with different roles, configure a separate sender key",
         );
+      }
       if ("reason" in event) return log.warn(fields, "sender lease not acquired or renewed");
       return log.info(fields, "sender lease changed");
     },

@@ -47,7 +47,10 @@ export class EpochLoops {
     const { lanes } = this.run.deps;
     const fromHome = lanes.filter(({ sourceChainId }) => sourceChainId === chainId);
     const keeper = new LivenessKeeper({ ...this.authority, liveness }, fromHome, {
-      ...{ ...this.turns, reader: this.home.reader, txManager, operator: this.operator },
+      ...this.turns,
+      reader: this.home.reader,
+      txManager,
+      operator: this.operator,
       ownKeys: this.run.ownKeys,
     });
     await this.every("liveness", async (until) => {

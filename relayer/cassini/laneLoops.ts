@@ -44,7 +44,10 @@ export class LaneLoops {
     const { lane, run, source } = this;
     const { store, emit, clock } = run.deps;
     const watcher = new Watcher(lane, {
-      ...{ reader: source.reader, startBlock: source.startBlock, store, emit },
+      reader: source.reader,
+      startBlock: source.startBlock,
+      store,
+      emit,
       logs: run.logsOf(lane.sourceChainId),
       logAttempts: run.options.logAttempts,
     });
@@ -62,7 +65,14 @@ export class LaneLoops {
     const { lane, run, source, target } = this;
     const { store, peers, clock, emit } = run.deps;
     const attestor = new Attestor(lane, {
-      ...{ signer, source: source.reader, target: target.reader, store, sets: run.sets, peers, clock, emit },
+      signer,
+      source: source.reader,
+      target: target.reader,
+      store,
+      sets: run.sets,
+      peers,
+      clock,
+      emit,
       ownKeys: run.ownKeys,
     });
     const listener = this.watched.listen();
@@ -98,7 +108,11 @@ export class LaneLoops {
     const { lane, run, target } = this;
     const { store, emit, clock } = run.deps;
     const collector = new Collector(lane, peer, {
-      ...{ store, sets: run.sets, emit, clock, target: target.reader },
+      store,
+      sets: run.sets,
+      emit,
+      clock,
+      target: target.reader,
       onCollected: () => this.deliverable.notify(),
     });
     return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.publicUrl }, until);
@@ -108,7 +122,12 @@ export class LaneLoops {
     const { lane, run, source, target } = this;
     const { store, clock, emit } = run.deps;
     const deliverer = new Deliverer(lane, {
-      ...{ target: target.reader, txManager, store, sets: run.sets, clock, emit },
+      target: target.reader,
+      txManager,
+      store,
+      sets: run.sets,
+      clock,
+      emit,
       operator: run.operatorOr(txManager.address),
       options: { ...run.options, limits: target.limits ?? DEFAULT_LIMITS, payout: source.payout },
     });

@@ -27,12 +27,17 @@ function depsOf(context: Context): CassiniDeps {
   const { config, log, metrics, clock, store, peers, signers } = context;
   const home = config.chains.find(({ registry }) => registry !== undefined);
   return {
-    ...{ store, lanes: config.lanes, chains: chainsOf(context), clock },
+    store,
+    lanes: config.lanes,
+    chains: chainsOf(context),
+    clock,
     peers: peers.madeBy((publicUrl, request) => new HttpPeer(publicUrl, request)),
     signers: config.roles.attestor ? signers : [],
     ...(home?.registry !== undefined && {
       authority: {
-        ...{ chainId: home.chainId, gateway: home.gateway, registry: home.registry },
+        chainId: home.chainId,
+        gateway: home.gateway,
+        registry: home.registry,
         ...(home.liveness !== undefined && { liveness: home.liveness }),
       },
     }),
@@ -45,7 +50,9 @@ function chainsOf({ config, readers, txManagers, signers }: Context): ReadonlyMa
     config.chains.map(({ chainId, startBlock, pollMs, payout }) => {
       const txManager = txManagers.get(chainId);
       const chain = {
-        ...{ reader: readers.get(chainId) as Reader, startBlock, pollMs },
+        reader: readers.get(chainId) as Reader,
+        startBlock,
+        pollMs,
         ...(config.roles.deliverer && txManager !== undefined && { txManager }),
         payout: payout ?? txManager?.address ?? signers[0]?.address ?? ZeroAddress,
       };

@@ -24,8 +24,9 @@ export const requires =
   (document, addIssue) => {
     if (!document.roles[role]) return;
     for (const [key, remedy] of Object.entries(needs)) {
-      if (!document[key as keyof Needs])
+      if (!document[key as keyof Needs]) {
         addIssue([key], `roles.${role} is enabled and requires this setting. ${remedy}`);
+      }
     }
   };
 
@@ -48,8 +49,9 @@ function validateChains({ chains, roles }: ConfigDocument, addIssue: AddIssue): 
   chains.forEach((chain, index) => {
     const earlier = chains.slice(0, index);
     const inChain: AddIssue = (path, message) => addIssue(["chains", index, ...path], message);
-    if (isNamed(earlier, chain.name))
+    if (isNamed(earlier, chain.name)) {
       inChain(["name"], `The name ${chain.name} is already in use. Give each chain a unique name.`);
+    }
     if (earlier.some(({ chainId }) => chainId === chain.chainId)) {
       inChain(["deployment"], `Chain ${chain.chainId} is already listed. Use another chain's deployment file.`);
     }
@@ -85,11 +87,12 @@ function validateLanes({ chains, lanes }: ConfigDocument, addIssue: AddIssue): v
     });
     if (pair[0] === pair[1]) addIssue(["lanes", index], "A lane must connect two different chains.");
     const sorted = [...pair].sort().join(" ");
-    if (pairs.has(sorted))
+    if (pairs.has(sorted)) {
       addIssue(
         ["lanes", index],
         "This pair of chains is listed twice. One entry covers both directions, so remove the other.",
       );
+    }
     pairs.add(sorted);
   });
 }

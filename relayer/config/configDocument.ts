@@ -28,7 +28,9 @@ export function withDeployments(file: ConfigFile, directory: string) {
   );
   return {
     ...file,
-    ...{ chains, rollup, hasRegistry: home !== undefined },
+    chains,
+    rollup,
+    hasRegistry: home !== undefined,
     roles: { ...file.roles, certifier, challenger },
     lanes: file.lanes ?? fromHome,
   };

@@ -38,9 +38,10 @@ export function readDeploymentFile(path: string, key: string): Deployed {
     throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);
   }
   // An unfinished deployment may lack contracts, which would silently disable roles that are on by default.
-  if (!deploymentFile.handedOver)
+  if (!deploymentFile.handedOver) {
     throw rejected(
       "describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.",
     );
+  }
   return deploymentFile;
 }

@@ -7,6 +7,7 @@ export const validateEvidence: ConfigRule = ({ submitEvidence, send, sender, has
   if (!send) missing("send", "Set send to true so that the relayer can submit slashing proofs.");
   if (sender === undefined) missing("sender", "Configure the key that pays for slashing proofs.");
   if (!hasRegistry) missing("chains", "Add the home chain, on which validators are slashed.");
-  if (!roles.deliverer && !roles.certifier && !roles.challenger)
+  if (!roles.deliverer && !roles.certifier && !roles.challenger) {
     missing("roles", "Enable the deliverer, certifier or challenger role.");
+  }
 };

@@ -37,7 +37,9 @@ export async function storedConflicts({ lanes, store }: Deps, statement: Stateme
   if (lane === undefined) return [];
   const conflicting = await store.attestations.contradicting(lane, signer, {
     ...header,
-    ...{ sourceBlock: storable(header.sourceBlock), toSeq: storable(header.toSeq), ackSeq: storable(header.ackSeq) },
+    sourceBlock: storable(header.sourceBlock),
+    toSeq: storable(header.toSeq),
+    ackSeq: storable(header.ackSeq),
   });
   const found: Statement[] = [];
   for (const other of conflicting) {

@@ -78,10 +78,11 @@ export function* equivocations(
       seen.set(key, earlier);
       if (earlier.content === content) continue;
       const first = earlier.statement;
-      if ("rotation" in first && "rotation" in statement)
+      if ("rotation" in first && "rotation" in statement) {
         yield { proof: ["proveRotations", target, first, statement], statements: [first, statement] };
-      else if ("header" in first && "header" in statement && kind !== "rotation")
+      } else if ("header" in first && "header" in statement && kind !== "rotation") {
         yield { proof: [HEADER_CONFLICTS[kind], target, first, statement], statements: [first, statement] };
+      }
     }
   }
 }

@@ -42,7 +42,8 @@ export class RemoteVerifier implements Verifier {
   /** Returns the signer set of an epoch, which defaults to the gateway's current one. */
   private async signersOf({ gateway, reader }: EvidenceChain, epoch?: bigint): Promise<readonly string[]> {
     const { signal } = this;
-    const [view, block] = [new ContractView(GATEWAY, gateway, reader), await reader.finalized(signal)];
+    const view = new ContractView(GATEWAY, gateway, reader);
+    const block = await reader.finalized(signal);
     return view.read("signersOf", [epoch ?? (await view.read("currentEpoch", [], block, signal))], block, signal);
   }
 }

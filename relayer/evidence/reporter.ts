@@ -108,8 +108,9 @@ export class Reporter {
     const { clock, log } = this.deps;
     const data = VALIDATOR_REGISTRY.encodeFunctionData("pauseLanes");
     const sent = await this.send(`slash:pause:${clock.now()}`, this.home.registry, data, signal);
-    if (!(sent instanceof ContractRevert) && sent.succeeded)
+    if (!(sent instanceof ContractRevert) && sent.succeeded) {
       log.warn({ transactionHash: sent.hash }, "lanes paused: a third of the signer set is slashed");
+    }
   }
 
   /** Simulates a call, and sends it unless it reverts. */
@@ -128,7 +129,8 @@ export class Reporter {
 
   private async registry(signal: AbortSignal): Promise<Views<ValidatorRegistryAbi>> {
     const { reader, registry } = this.home;
-    const [view, block] = [new ContractView(VALIDATOR_REGISTRY, registry, reader), await reader.finalized(signal)];
+    const view = new ContractView(VALIDATOR_REGISTRY, registry, reader);
+    const block = await reader.finalized(signal);
     return (name, ...args) => view.read(name, args, block, signal);
   }
 }

@@ -47,7 +47,8 @@ export function evidenceLoops(context: EvidenceContext): readonly EvidenceLoop[]
   const { attestor, deliverer, certifier, challenger } = config.roles;
   if (!(attestor || deliverer || certifier || challenger)) return [];
   const deps = depsOf(context);
-  const [intake, examiner] = [new Intake(deps), new Examiner(deps)];
+  const intake = new Intake(deps);
+  const examiner = new Examiner(deps);
   const scan = (scanner: Pick<EvidenceLoop, "step">, pollMs = POLL_MS): EvidenceLoop => ({
     part: "evidence scanner",
     pollMs,
@@ -69,7 +70,10 @@ export function evidenceLoops(context: EvidenceContext): readonly EvidenceLoop[]
 
 function depsOf({ config, readers, signers, store, clock, log, metrics }: EvidenceContext): EvidenceDeps {
   const chains = config.chains.map(({ chainId, gateway, registry }) => ({
-    ...{ chainId, gateway, registry, reader: readers.get(chainId) as Reader },
+    chainId,
+    gateway,
+    registry,
+    reader: readers.get(chainId) as Reader,
     rollup: config.rollup?.chainId === chainId ? config.rollup.address : undefined,
   }));
   const [home] = chains.flatMap(({ registry, ...chain }) => (registry === undefined ? [] : [{ ...chain, registry }]));
@@ -78,6 +82,7 @@ function depsOf({ config, readers, signers, store, clock, log, metrics }: Eviden
 }
 
 function peerAt(publicUrl: string, request: PeerRequest): ScannedPeer {
-  const [relayer, node] = [new HttpPeer(publicUrl, request), new NodePeer(publicUrl, request)];
+  const relayer = new HttpPeer(publicUrl, request);
+  const node = new NodePeer(publicUrl, request);
   return { publicUrl, rotations: relayer.rotations.bind(relayer), certificates: node.certificates.bind(node) };
 }

@@ -77,10 +77,12 @@ const evidenceLine = z.union([
 export function parseEvidence(line: string, { chainId, rollup }: RollupTarget): SignedContent[] {
   const json = evidenceLine.parse(JSON.parse(line));
   const signed = (content: Content, signature: string): SignedContent => ({ content, signatures: [signature] });
-  if ("attestations" in json)
+  if ("attestations" in json) {
     return json.attestations.map(({ header, target, signature }) => signed({ header, target }, signature));
-  if ("rotations" in json)
+  }
+  if ("rotations" in json) {
     return json.rotations.map(({ rotation, target, signature }) => signed({ rotation, target }, signature));
+  }
   return json.certificates.map(({ batchHash, number, epoch, signature }) =>
     signed({ certificate: { batchHash, number, epoch }, target: { chainId, rollup } }, signature),
   );

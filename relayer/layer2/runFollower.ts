@@ -192,7 +192,8 @@ export class RollupRunner {
   private prune(signal: AbortSignal): Promise<void> {
     const { rollup, store, snapshots, clock, pollMs, emit } = this.deps;
     const plan = async ({ timestamp: time }: VerifiedBlock): Promise<readonly PruningStep[]> => {
-      const [batch, entry] = [this.node?.replica.final.batch.number, snapshots?.batch?.state.queue];
+      const batch = this.node?.replica.final.batch.number;
+      const entry = snapshots?.batch?.state.queue;
       return [
         async () => batch !== undefined && store.retention.pruneBatches(rollup, { position: batch, time }),
         async () => entry !== undefined && store.retention.pruneEntries(rollup, { position: entry, time }),

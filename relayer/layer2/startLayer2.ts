@@ -102,9 +102,12 @@ function outageMonitor(
   thread: Layer2Thread,
 ): OutageMonitor | undefined {
   if (rollup.sequencer === undefined || sender === undefined) return undefined;
-  const [{ origin }, tokens] = [rollup.sequencer, tokensFrom(api.tokenSecretFile)];
+  const { origin } = rollup.sequencer;
+  const tokens = tokensFrom(api.tokenSecretFile);
   return new OutageMonitor({
-    ...{ log, metrics, clock },
+    log,
+    metrics,
+    clock,
     probe: origin === undefined ? undefined : { origin, send: (signal) => ping({ origin, key, tokens }, signal) },
     report: (hasSucceeded, signal) => thread.ask("probed", hasSucceeded, signal),
   });

@@ -45,8 +45,13 @@ const certificate = { batchHash: bytes32, number: anyUint64, epoch: anyUint64 };
 
 export const signedHeaderSchema = signed.extend({
   header: z.object({
-    ...{ source: anyUint64, sourceBlock: anyUint64, epoch: anyUint64 },
-    ...{ toSeq: anyUint64, acc: bytes32, ackSeq: anyUint64, resAcc: bytes32 },
+    source: anyUint64,
+    sourceBlock: anyUint64,
+    epoch: anyUint64,
+    toSeq: anyUint64,
+    acc: bytes32,
+    ackSeq: anyUint64,
+    resAcc: bytes32,
   }),
   target,
 });

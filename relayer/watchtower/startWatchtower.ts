@@ -26,7 +26,9 @@ export function startWatchtower({ config, log, metrics, clock, store, readers, t
   });
   const taken = takesChannels ? watched : guarded;
   const submissions = new Submissions(new Map(taken.map((chain) => [chain.chainId, chain])), {
-    ...{ store, clock, emit },
+    store,
+    clock,
+    emit,
     ...(takesChannels && { isGuarded: (chainId) => store.leases.isHeld(chainId, "watchtower", GUARD_GRACE_MS) }),
   });
   return {

@@ -109,12 +109,13 @@ export class Submissions {
     const id = channelId(channel, chain);
     const state: ChannelState = { channelId: id, ...given };
     const { version } = state;
-    if (version === 0n)
+    if (version === 0n) {
       throw new HttpError(
         422,
         "NOTHING_TO_KEEP",
         "Version 0 is the initial state. It needs no signatures, so the watchtower does not store it.",
       );
+    }
     throwIfFault(channelFault(channel) ?? stateFault(channel, chain, state));
 
     const known = await store.channels.find(chain, id);
@@ -152,8 +153,9 @@ export class Submissions {
       { channelId: id, version, challengeSeconds, response },
       clock.now(),
     );
-    if (!wasStored)
+    if (!wasStored) {
       throw new HttpError(409, "STATE_NOT_NEWER", "A newer state of this channel was submitted at the same time.");
+    }
     emit({ kind: "state_stored", chainId, channelId: id, version });
     return { channelId: id, version };
   }
@@ -186,8 +188,9 @@ export class Submissions {
 
   private chainOf(chainId: bigint): WatchedChain {
     const chain = this.chains.get(chainId);
-    if (chain === undefined)
+    if (chain === undefined) {
       throw notFound("UNKNOWN_CHAIN", `This watchtower does not watch channels on chain ${chainId}.`);
+    }
     return chain;
   }
 }

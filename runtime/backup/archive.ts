@@ -64,7 +64,8 @@ export function requireRoom(folder: string, bytes: number): void {
 }
 
 function record(value: object | null): Buffer {
-  const [length, json] = [Buffer.alloc(4), Buffer.from(JSON.stringify(value))];
+  const length = Buffer.alloc(4);
+  const json = Buffer.from(JSON.stringify(value));
   if (json.length > MAX_RECORD_BYTES) throw new RangeError(`A backup record of ${json.length} bytes is too long.`);
   length.writeUInt32BE(json.length);
   return Buffer.concat([length, json]);
@@ -178,8 +179,9 @@ async function readManifest(input: ByteReader): Promise<Manifest> {
   const json = await readRecord(input);
   const { version } = parse(versioned, json);
   const release = (text: string): string => text.replace(/[-+].*/, "");
-  if (release(version).localeCompare(release(BUILD.version), "en", { numeric: true }) > 0)
+  if (release(version).localeCompare(release(BUILD.version), "en", { numeric: true }) > 0) {
     throw dataTooNew("The backup", version, BUILD.version);
+  }
   return parse(manifestCodec, json);
 }
 

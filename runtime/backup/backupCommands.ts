@@ -33,7 +33,8 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
     .argument("<file>", "path of the new backup (an existing file is never overwritten)")
     .option("--local-only", "leave out PostgreSQL and S3, which you back up with their own tools")
     .action(async (file: string, { config, passwordFile, localOnly }: Options) => {
-      const [planned, password] = [await plan(config), await passwordOf(passwordFile, true)];
+      const planned = await plan(config);
+      const password = await passwordOf(passwordFile, true);
       const { createBackup } = await import("./createBackup");
       await report("BACKUP_FAILED", (signal) => createBackup(planned, file, { password, localOnly, signal }));
     });
@@ -86,7 +87,8 @@ async function passwordOf(file: string | undefined, isNew: boolean): Promise<str
   const prompt = terminalPrompt();
   if (prompt === undefined) throw invalid("Cannot prompt for the password without a terminal. Pass --password-file.");
   const password = await prompt("Backup password: ");
-  if (isNew && password !== (await prompt("Repeat password: ")))
+  if (isNew && password !== (await prompt("Repeat password: "))) {
     throw invalid("The passwords do not match. Run the command again.");
+  }
   return password;
 }

@@ -49,7 +49,8 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
   if (keystore !== undefined) throw backupFailed(`${keystore.setting}: ${keystore.path} does not exist. Put it back.`);
 
   const local = [...config.inputs.map((input) => plainFiles(input.path)), ...plan.items.filter(isLocal)];
-  const [configPath, configName] = [resolve(plan.config), basename(plan.config)];
+  const configPath = resolve(plan.config);
+  const configName = basename(plan.config);
   const known = [...local, plainFiles(configPath)];
   const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, known);
   const notes = [
@@ -60,7 +61,8 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
   ];
   const names = new Set([configName]);
   async function* files(): AsyncGenerator<ArchivedFile> {
-    const [text, declared] = [Buffer.from(config.text), new Set(known.map((item) => item.path))];
+    const text = Buffer.from(config.text);
+    const declared = new Set(known.map((item) => item.path));
     yield { name: configName, size: text.length, bytes: [text] };
     for (const { copy } of local) {
       for await (const file of copy?.(declared) ?? []) {
@@ -74,7 +76,10 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
   const remoteNotes = (advice: (data: RemoteData) => string): string[] =>
     remote.map((data) => `The backup does not contain ${data.title}. ${advice(data)}`);
   const manifest: Manifest = {
-    ...{ ...BUILD, program: plan.program, createdAt: new Date().toISOString(), config: configName },
+    ...BUILD,
+    program: plan.program,
+    createdAt: new Date().toISOString(),
+    config: configName,
     notes: [
       ...notes,
       ...config.moves,

@@ -58,7 +58,8 @@ export function database(location: StoreLocation): readonly DataItem[] {
     return [{ path, copy: () => copySqlite(path) }, ...[...companions, ...locks].map(rebuildable)];
   }
   const url = withoutPassword(location.postgres);
-  const [target, dump] = [`--dbname='${url}'`, `${new URL(url).pathname.slice(1) || "postgres"}.dump`];
+  const target = `--dbname='${url}'`;
+  const dump = `${new URL(url).pathname.slice(1) || "postgres"}.dump`;
   return [
     {
       title: `the PostgreSQL database ${url}`,
@@ -101,8 +102,9 @@ async function* copyTree(path: string, others: ReadonlySet<string>): AsyncGenera
   const found = await unlessMissing(stat(path));
   if (found === undefined) return;
   if (found.isDirectory()) {
-    for (const name of (await unlessMissing(readdir(path))) ?? [])
+    for (const name of (await unlessMissing(readdir(path))) ?? []) {
       if (isData(name) && !others.has(join(path, name))) yield* copyTree(join(path, name), others);
+    }
     return;
   }
   if (!found.isFile()) throw backupFailed(`Cannot back up ${path} because it is not a regular file. Move it away.`);

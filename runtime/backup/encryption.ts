@@ -33,7 +33,8 @@ const hashOf = (header: Buffer): Buffer =>
 /** Derives the encryption key, and the bytes that confirm the password, from a header's cost and salt. */
 function deriveKey(password: string, header: Buffer): Promise<readonly [key: Buffer, confirmation: Buffer]> {
   const N = 2 ** header.readUInt32BE(AT.cost);
-  const [salt, length] = [header.subarray(AT.salt, AT.confirmation), KEY_BYTES + AT.hash - AT.confirmation];
+  const salt = header.subarray(AT.salt, AT.confirmation);
+  const length = KEY_BYTES + AT.hash - AT.confirmation;
   return new Promise((resolve, reject) => {
     scrypt(password.normalize("NFKC"), salt, length, { N, r: 8, p: 1, maxmem: 2 ** 20 + 2_048 * N }, (error, bytes) =>
       error === null ? resolve([bytes.subarray(0, KEY_BYTES), bytes.subarray(KEY_BYTES)]) : reject(error),

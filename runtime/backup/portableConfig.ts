@@ -30,7 +30,8 @@ function inside(folder: string, path: string): string | undefined {
  * folder is replaced with one in its subfolder `external`.
  */
 export function portableConfig(configPath: string): PortableConfig {
-  const [folder, original] = [dirname(resolve(configPath)), readFileSync(configPath, "utf8")];
+  const folder = dirname(resolve(configPath));
+  const original = readFileSync(configPath, "utf8");
   const document = parseDocument(original);
   const inputs: { setting: string; path: string }[] = [];
   /** The name in the backup of each folder or file that a name can start from. */

@@ -31,8 +31,9 @@ function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, 
   if (!existsSync(path)) throw refused(`${path} does not exist. Pass the file that the backup command wrote.`);
   const config = resolve(options.config);
   return readArchive(path, options, async (file, { program, config: configName }) => {
-    if (program !== options.program)
+    if (program !== options.program) {
       throw refused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
+    }
     await take(file, file.name === configName ? config : join(dirname(config), file.name));
   });
 }
@@ -93,7 +94,8 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
 
 /** Verifies a backup, and returns the paths that a restore must create. */
 async function missingFiles(path: string, options: RestoreOptions): Promise<ReadonlySet<string>> {
-  const [missing, conflicts] = [new Set<string>(), [] as string[]];
+  const missing = new Set<string>();
+  const conflicts = [] as string[];
   await read(path, options, async (file, target) => {
     requireUsable("read", target);
     conflicts.push(...JOURNAL_SUFFIXES.map((suffix) => target + suffix).filter(existsSync));
@@ -113,8 +115,9 @@ async function missingFiles(path: string, options: RestoreOptions): Promise<Read
   }
   for (const target of missing) {
     requireUsable("write", target);
-    for (let folder = dirname(target); folder !== dirname(folder); folder = dirname(folder))
+    for (let folder = dirname(target); folder !== dirname(folder); folder = dirname(folder)) {
       if (missing.has(folder)) throw damagedBackup(`it has both a file and a folder at ${folder}`);
+    }
   }
   return missing;
 }

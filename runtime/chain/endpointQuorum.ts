@@ -244,8 +244,9 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   }
 
   async codeAt(account: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
-    if (this.calls === undefined)
+    if (this.calls === undefined) {
       return this.agreedAt("eth_getCode", [account], `the code of ${account}`, block, signal);
+    }
     const code = async (at: VerifiedBlock): Promise<string> =>
       bytesToHex(
         await this.proofs.code(account, (await this.proofs.account(account, [], at, signal)).codeHash, signal),

@@ -28,7 +28,8 @@ export class ReadCache<Value> {
 
   /** Returns the cached outcome, or else calls `read`. */
   get(key: string, read: () => Promise<Value>): Promise<Value> {
-    const [now, known] = [this.clock.monotonic(), this.reads.get(key)];
+    const now = this.clock.monotonic();
+    const known = this.reads.get(key);
     if (known !== undefined && now < known.until) return joinRead(known.value, read);
     const value = read();
     this.reads.set(key, { value, until: now + this.ttlMs });

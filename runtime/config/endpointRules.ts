@@ -45,7 +45,8 @@ const PLACEHOLDER = /<|^https?:\/\/([^/:]+\.)?(example|example\.(com|net|org))([
 export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   const endpoints = chain.rpcUrls.map(endpointOf);
   if (endpoints.length === 0) return;
-  const [operators, quorum] = [countOperators(endpoints), chain.quorum ?? majorityOf(endpoints)];
+  const operators = countOperators(endpoints);
+  const quorum = chain.quorum ?? majorityOf(endpoints);
   if (new Set(endpoints.map(({ url }) => url)).size !== endpoints.length) {
     addIssue(["rpcUrls"], "an RPC URL is listed twice. Remove the duplicate.");
   }
@@ -84,11 +85,12 @@ function requireIndependentEndpoints(chain: GivenChain, quorum: number, addIssue
     }
     const { host } = new URL(given.url);
     const known = byHost.get(host) ?? given.operator;
-    if (known !== given.operator)
+    if (known !== given.operator) {
       addIssue(
         ["rpcUrls", index],
         `${host} is also listed under ${known}. All URLs of one host must have the same operator.`,
       );
+    }
     byHost.set(host, known);
   });
   const named = rpcUrls.filter((given) => typeof given !== "string");

@@ -19,15 +19,18 @@ export function whyNot(what: "read" | "write", path: string): string | undefined
     accessSync(there, what === "read" ? constants.R_OK : constants.W_OK);
     return undefined;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EROFS")
+    if ((error as NodeJS.ErrnoException).code === "EROFS") {
       return `${there} is on a read-only disk. Mount the disk as writable.`;
+    }
     const { uid } = statSync(there);
     const own = process.getuid?.();
     // Windows has no numeric users, and no chmod or chown.
-    if (own === undefined)
+    if (own === undefined) {
       return `This process is not allowed to ${what} ${there}. Check its permissions and read-only attribute.`;
-    if (uid === own)
+    }
+    if (uid === own) {
       return `${there} may not be ${what === "read" ? "read" : "written"} by its owner. Run: chmod u+rw ${there}`;
+    }
     const remedy = what === "read" ? "" : `, or change its owner (chown ${own} ${there})`;
     return (
       `${there} belongs to user ${uid}, and this process runs as user ${own}, who may not ${what} it. ` +

@@ -13,8 +13,9 @@ const MAX_COMMAS = 4_096;
 export function boundJsonBodies(app: FastifyInstance): void {
   const parse = app.getDefaultJsonParser("error", "error");
   app.addContentTypeParser<string>("application/json", { parseAs: "string" }, (request, body, done) => {
-    if (!exceeds(body, /[[{]/g, MAX_CONTAINERS) && !exceeds(body, /,/g, MAX_COMMAS))
+    if (!exceeds(body, /[[{]/g, MAX_CONTAINERS) && !exceeds(body, /,/g, MAX_COMMAS)) {
       return void parse(request, body, done);
+    }
     done(new HttpError(413, "OVERSIZED", "The JSON body has too many values. Send smaller requests."));
   });
 }

@@ -30,8 +30,9 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
       .toLowerCase()
       .match(/[^\s,]+/g)
       ?.some(exempts)
-  )
+  ) {
     return undefined;
+  }
   const proxy = named.includes("://") ? named : `http://${named}`;
   // Leave the value out of the error message, because it may contain a password.
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {

@@ -37,8 +37,9 @@ export class HttpMetrics {
     });
     for (const [name, field, help] of SOCKET_GAUGES) {
       const collect = (): void => {
-        for (const usage of this.servers.flatMap(socketUsages))
+        for (const usage of this.servers.flatMap(socketUsages)) {
           gauge.labels(usage.path, usage.setting).set(usage[field]);
+        }
       };
       const gauge = new Gauge({ name, help, labelNames: ["path", "setting"], registers: [registry], collect });
     }

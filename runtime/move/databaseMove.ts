@@ -67,8 +67,9 @@ async function copyDatabase(source: Sqlite, database: MovedDatabase): Promise<st
   source.exec("commit");
   const tables = tablesOf(unused, schemas);
   const unknown = tablesOf(source, schemas).find(({ name }) => !tables.some((table) => table.name === name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw moveFailed(`${database.path} has the table ${unknown.name}, which this program does not know how to move.`);
+  }
   const original = await checksums(tables, (table) => sqlitePages(source, table));
 
   const target = openPostgres<unknown>(database.postgres, () => undefined);
@@ -80,8 +81,9 @@ async function copyDatabase(source: Sqlite, database: MovedDatabase): Promise<st
       const stored = () => checksums(tables, (table) => postgresPages(tx, table));
       const found = await stored();
       if (isDeepStrictEqual(found, original)) return;
-      if (!isDeepStrictEqual(found, await checksums(tables, (table) => sqlitePages(unused, table))))
+      if (!isDeepStrictEqual(found, await checksums(tables, (table) => sqlitePages(unused, table)))) {
         throw notEmpty(database);
+      }
       await sql`truncate ${names}`.execute(tx);
       for (const table of tables) for (const rows of sqlitePages(source, table)) await insert(tx, table, rows);
       if (!isDeepStrictEqual(await stored(), original)) throw copyDiffers(database.path);
@@ -136,12 +138,13 @@ async function checksums(tables: readonly Table[], read: (table: Table) => Pages
     const checksum = { rows: 0, sum: 0n };
     for await (const rows of read(table)) {
       checksum.rows += rows.length;
-      for (const row of rows)
+      for (const row of rows) {
         checksum.sum += BigInt(
           `0x${createHash("sha256")
             .update(JSON.stringify(row.map(textOf)))
             .digest("hex")}`,
         );
+      }
     }
     all.push(checksum);
   }

@@ -169,7 +169,9 @@ function transactionRequest(from: string, transaction: UnsignedTransaction): obj
   const numbers = { chainId, nonce, gas, value, ...fees, ...(type === 3 && { maxFeePerBlobGas }) };
   return {
     // Clef warns about an address without a checksum.
-    ...{ from, to: getAddress(to), data },
+    from,
+    to: getAddress(to),
+    data,
     ...Object.fromEntries(Object.entries(numbers).map(([name, number]) => [name, toQuantity(number)])),
     ...(type === 3 && { blobVersionedHashes }),
   };

@@ -72,7 +72,8 @@ export class SignerMonitor {
 
   private record(key: string, failures: Failures, operation: string, error: RelayerError | undefined): void {
     const { log, metrics, clock } = this.deps;
-    const [now, wasFailing] = [clock.monotonic(), failures.size > 0];
+    const now = clock.monotonic();
+    const wasFailing = failures.size > 0;
     if (error !== undefined && failures.get(operation)?.error.code !== error.code) {
       log.error({ key, error }, "remote signer failed");
     }

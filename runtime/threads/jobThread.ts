@@ -33,8 +33,9 @@ export class JobThread<Known extends Jobs> {
     name: Name,
     ...given: Parameters<Known[Name]>
   ): Promise<ReturnType<Known[Name]>> {
-    if (this.closed)
+    if (this.closed) {
       return Promise.reject(new Error(`cannot run the job, because the worker thread of ${this.program} is closed`));
+    }
     return new Promise((resolve, reject) => {
       this.post({ question: { name, given }, resolve: resolve as Waiting["resolve"], reject });
     });

@@ -21,7 +21,9 @@ export function packError(error: unknown, depth = 0): PackedError {
   if (!(error instanceof Error)) return { name: "Error", message: String(error) };
   const { name, message, stack, cause } = error;
   return {
-    ...{ name, message, stack },
+    name,
+    message,
+    stack,
     ...(cause !== undefined && depth < MAX_CAUSES && { cause: packError(cause, depth + 1) }),
     ...(error instanceof ContractRevert && { revertData: error.data }),
     ...(error instanceof RelayerError && {

@@ -39,8 +39,15 @@ export async function signAttempt(
   const blobs = maxFeePerBlobGas === undefined ? [] : carriedBy(row, kind);
   const transaction: UnsignedTransaction = {
     type: maxFeePerBlobGas !== undefined ? 3 : fees.legacy ? 0 : 2,
-    ...{ chainId, nonce, gasLimit, to, data, value: kind === "call" ? (row.value ?? 0n) : 0n },
-    ...{ maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas: maxFeePerBlobGas ?? 0n },
+    chainId,
+    nonce,
+    gasLimit,
+    to,
+    data,
+    value: kind === "call" ? (row.value ?? 0n) : 0n,
+    maxFeePerGas,
+    maxPriorityFeePerGas,
+    maxFeePerBlobGas: maxFeePerBlobGas ?? 0n,
     blobVersionedHashes: blobs.map(({ commitment }) => versionedHash(commitment)),
   };
   if (isRemote(signer)) return signer.requestTransaction(transaction, signal);

@@ -150,8 +150,9 @@ export class LeasedTxManager implements TxManager, GasMarket {
       if (!this.mayHold()) lost.abort(new Error("this process may no longer send from this account"));
       if (end.aborted) break;
       try {
-        if (!(await leases.renew(lease, LEASE_MS)))
+        if (!(await leases.renew(lease, LEASE_MS))) {
           lost.abort(new Error("another process took the lease for sending from this account"));
+        }
         // The store may have applied writes whose responses were lost, so start a new term from the stored state.
         if (wasAway) lost.abort(new Error("the store was unavailable, so transaction state must be reloaded"));
       } catch (error) {

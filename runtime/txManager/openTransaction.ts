@@ -182,8 +182,9 @@ export class OpenTransaction {
     const { clock, limits, market, fees: policy } = this.deps;
     if (clock.monotonic() - (rejected?.since ?? this.takenAt) < limits.stuckMs) return;
     // No pool ever had it, so its nonce is free without a no-op.
-    if (rejected !== undefined && !this.wasTaken)
+    if (rejected !== undefined && !this.wasTaken) {
       return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
+    }
 
     if (!this.maySign) return;
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));

@@ -31,8 +31,9 @@ export class Receipts {
     for (const { hash, kind } of attempts.toReversed()) {
       const responses = await this.pool.survey((endpoint) => receiptOf(endpoint, hash, signal), signal, wordingOf);
       const [mostCommon] = ranked(responses, wordingOf).filter(([receipt]) => receipt !== undefined);
-      if (mostCommon?.[0] !== undefined)
+      if (mostCommon?.[0] !== undefined) {
         return { kind, mined: mostCommon[0], isAgreed: 2 * mostCommon[1] > responses.length };
+      }
     }
     return undefined;
   }

@@ -78,7 +78,8 @@ export async function moveUnasked<View, Choice>(
   bot: SimplePlayer<View, Choice>,
   thinkMs = THINK_MS,
 ): Promise<void> {
-  const [{ seat, canPlay, isBot }, view] = [table, game.read(table.state)];
+  const { seat, canPlay, isBot } = table;
+  const view = game.read(table.state);
   if (seat === null || !canPlay || (await playWith(table, (secrets) => game.followUp(view, seat, secrets)))) return;
   if (!isBot || game.choices(view, seat).length === 0) return;
   await new Promise((resolve) => setTimeout(resolve, thinkMs));

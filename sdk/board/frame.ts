@@ -58,7 +58,8 @@ export function frameBoard(frame: Frame, { url, html, play, onLoad, onEscape, ..
     frame.remove();
   };
   // Buffer the last two positions, so that a board that loads late can tell what the last move changed.
-  let [loads, early] = [html ? -1 : 0, [] as readonly Position[]];
+  let loads = html ? -1 : 0;
+  let early = [] as readonly Position[];
   frame.addEventListener("load", () => {
     // The loader replaces its document with the HTML, which causes one more load event.
     if (++loads === 0) return frame.contentWindow?.postMessage(html, "*", []);

@@ -85,8 +85,9 @@ export class BoardHost {
     if (this.asked.push(now) > BOARD_LIMITS.perSecond) this.asked.shift();
     if (type === "hash" && fits(data, BOARD_LIMITS.data)) return { hash: keccak256(data) };
     if (type === "summary") return this.summarize(request);
-    if (type !== "play" || !fits(move, BOARD_LIMITS.move) || !(note === undefined || fits(note, BOARD_LIMITS.note)))
+    if (type !== "play" || !fits(move, BOARD_LIMITS.move) || !(note === undefined || fits(note, BOARD_LIMITS.note))) {
       return { error: "MALFORMED" };
+    }
     const error = await this.play({
       move,
       note,

@@ -71,7 +71,8 @@ const secureRandom = (): number => (crypto.getRandomValues(new Uint32Array(1))[0
 export async function botMove(position: Position, options: BotOptions): Promise<BotMove | undefined> {
   const { seat, seats, nonce, canPlay } = position;
   if (seat === null || !canPlay) return undefined;
-  const [state, note] = [hexToBytes(position.state), position.note === null ? null : hexToBytes(position.note)];
+  const state = hexToBytes(position.state);
+  const note = position.note === null ? null : hexToBytes(position.note);
   const turn = { ...options, random: options.random ?? secureRandom, seat, seats, state, note };
   const search = async (): Promise<BotMove | undefined> => {
     const byte = await searchMove(turn);

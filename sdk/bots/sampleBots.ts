@@ -65,7 +65,8 @@ export const ROCK_PAPER_SCISSORS_BOTS: Bots<RockPaperScissorsView, RockPaperScis
 /** Returns the probability that at least `wanted` of `dice` dice show a given face. */
 function chanceOf(wanted: number, dice: number): number {
   const chance = 1 / FACES.length;
-  let [below, term] = [0, (1 - chance) ** dice];
+  let below = 0;
+  let term = (1 - chance) ** dice;
   for (let count = 0; count < wanted && count <= dice; count++) {
     below += term;
     term *= ((dice - count) / (count + 1)) * (chance / (1 - chance));
@@ -84,7 +85,8 @@ const BLUFFS = 0.2;
  */
 export const LIARS_DICE_BOTS: Bots<LiarsDiceView, LiarsDiceChoice> = {
   async easy(view, player, { secrets, random }) {
-    const [choices, own] = [liarsDice.choices(view, player), (await ownDice(view, player, secrets)) ?? []];
+    const choices = liarsDice.choices(view, player);
+    const own = (await ownDice(view, player, secrets)) ?? [];
     const unseen = (view.bid?.quantity ?? 0) - own.filter((die) => die === view.bid?.face).length;
     const raises = choices.filter((choice) => choice !== "doubt").slice(0, FACES.length);
     const isDoubtful = unseen > 1 && random() < 0.2 * unseen;
@@ -92,7 +94,8 @@ export const LIARS_DICE_BOTS: Bots<LiarsDiceView, LiarsDiceChoice> = {
   },
   medium: simpleLiarsDice,
   async hard(view, player, { secrets, random }) {
-    const [choices, own] = [liarsDice.choices(view, player), (await ownDice(view, player, secrets)) ?? []];
+    const choices = liarsDice.choices(view, player);
+    const own = (await ownDice(view, player, secrets)) ?? [];
     const hidden = view.dice.reduce((sum, count) => sum + count, 0) - own.length;
     const holds = ({ quantity, face }: LiarsDiceBid): number => {
       const wanted = quantity - own.filter((die) => die === face).length;

@@ -42,8 +42,9 @@ export async function searchMove(search: Search): Promise<number | undefined> {
   const tree = new Tree(search);
   const root = await tree.root();
   if (root.children.length === 0) return undefined;
-  for (let count = 0; count < PLAYOUTS[level] && root.children.length > 1 && !tree.isSpent; count++)
+  for (let count = 0; count < PLAYOUTS[level] && root.children.length > 1 && !tree.isSpent; count++) {
     await tree.explore(root);
+  }
   const score = ({ visits, won }: Node): number => visits + won / (visits + 1);
   const best = Math.max(...root.children.map(score));
   return pick(

@@ -20,7 +20,8 @@ export const BRIDGE_ERRORS: KnownErrors = {
 export function asRevert(cause: unknown): SdkError {
   const decoded = decodeRevert(cause, BRIDGE_ERRORS);
   if (decoded !== undefined) return decoded;
-  if (isCallException(cause) || (cause instanceof Error && /revert|out ?of ?gas/i.test(cause.message)))
+  if (isCallException(cause) || (cause instanceof Error && /revert|out ?of ?gas/i.test(cause.message))) {
     return revertError(BRIDGE_ERRORS, "unknown", [], cause);
+  }
   throw cause;
 }

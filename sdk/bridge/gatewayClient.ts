@@ -110,11 +110,13 @@ export class GatewayClient {
 
   /** Returns the status of a message that was sent to this chain. */
   async deliveryStatus(id: string): Promise<DeliveryStatus> {
-    const [sourceChainId, seq] = [BigInt(dataSlice(id, 0, 8)), messageIdSeq(id)];
+    const sourceChainId = BigInt(dataSlice(id, 0, 8));
+    const seq = messageIdSeq(id);
     if (!(await this.remoteChainIds()).includes(sourceChainId)) return "unknown";
     const { remoteGateway: sourceGateway, received } = await this.lane(sourceChainId);
-    if (messageId({ sourceChainId, targetChainId: this.chainId, sourceGateway, seq }) !== id.toLowerCase())
+    if (messageId({ sourceChainId, targetChainId: this.chainId, sourceGateway, seq }) !== id.toLowerCase()) {
       return "unknown";
+    }
     if (seq > received) return "pending";
     return BigInt(await this.contract.read("retriable", [sourceChainId, seq])) === 0n ? "delivered" : "retriable";
   }

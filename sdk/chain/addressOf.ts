@@ -17,7 +17,8 @@ export type NameSource = Pick<Provider, "resolveName">;
  */
 export async function addressOf(account: string, provider: NameSource | undefined): Promise<string> {
   if (meansAddress(account)) return account;
-  const [name, context] = [ensName(account), { account }];
+  const name = ensName(account);
+  const context = { account };
   if (name === undefined) throw new SdkError("INVALID_NAME", { context });
   if (provider === undefined) throw new SdkError("NO_NAMES", { context });
   const holder = await provider.resolveName(name).catch((cause: { readonly code?: unknown }) => {

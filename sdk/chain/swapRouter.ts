@@ -70,7 +70,8 @@ export class SwapRouter {
     const [first = "", last = ""] = await Promise.all(ends);
     const path = [first, last].some((token) => this.isCos(token)) ? [first, last] : [first, this.cos, last];
     const pools: string[] = [];
-    let [amountOut, atSpot] = [amountIn, amountIn * BPS];
+    let amountOut = amountIn;
+    let atSpot = amountIn * BPS;
     for (const [at, bought] of path.slice(1).entries()) {
       const sold = path[at] as string;
       const pool = await this.poolOf(this.isCos(sold) ? bought : sold);
@@ -80,8 +81,9 @@ export class SwapRouter {
       pools.push(pool);
       atSpot = BigInt(sold) < BigInt(bought) ? (atSpot * high) / low : (atSpot * low) / high;
       // Query the router, since fees vary. Quote each hop separately, as it reverts if dust rounds to 0 mid-route.
-      if (amountOut > 0n)
+      if (amountOut > 0n) {
         [, amountOut = 0n] = await this.read(this.address, SWAP_ROUTER, "getAmountsOut", amountOut, [sold, bought]);
+      }
     }
     const impactBps = atSpot === 0n ? BPS : BPS - (amountOut * BPS * BPS) / atSpot;
     return { tokenIn, tokenOut, amountIn, amountOut, path, pools, impactBps };

@@ -14,7 +14,8 @@ export const PAGE = 30;
  * The maximum number of messages to keep in memory, and the maximum number of history pages that one call loads. An
  * honest Nostr relay stores fewer messages than these limits allow.
  */
-const [MAX_MESSAGES, MAX_PAGES] = [2_000, 150];
+const MAX_MESSAGES = 2_000;
+const MAX_PAGES = 150;
 const AGAIN_MS = 15_000;
 /** The text of a friend request, which is displayed by other Nostr clients. */
 const REQUEST = "Let us be friends on COS GameNet.";
@@ -151,14 +152,16 @@ export class Chat {
    * @returns The team's ID.
    */
   async saveTeam(name: string, others: readonly string[], id?: string): Promise<string> {
-    const [title, members] = [name.trim(), [...new Set([this.key, ...others])]];
+    const title = name.trim();
+    const members = [...new Set([this.key, ...others])];
     if (
       title === "" ||
       title.length > MAX_TEAM_NAME_LENGTH ||
       members.length < 2 ||
       members.length > CHAT_LIMITS.members
-    )
+    ) {
       throw new ChatError("BAD_TEAM");
+    }
     return this.writeTeam(title, members, id);
   }
 
@@ -305,7 +308,9 @@ export class Chat {
   private async loadProfiles(): Promise<void> {
     const { entries, teams } = this.lists;
     const keys = [
-      ...[...entries.friends, ...entries.blocked, ...teams.flatMap(({ members }) => members)],
+      ...entries.friends,
+      ...entries.blocked,
+      ...teams.flatMap(({ members }) => members),
       ...[...this.messages.values()].map(({ from, conversation }) => (from === conversation ? from : this.key)),
     ];
     const unknown = [...new Set(keys)].filter((key) => !this.accounts.has(key) && !key.includes("-"));

@@ -67,7 +67,9 @@ export class Lists {
     }
     const { pubkey: creator, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
-    const [name, members, nonce] = [this.open(creator, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
+    const name = this.open(creator, sealed);
+    const members = keysIn(tags);
+    const nonce = tagOf(event, "nonce") ?? "";
     const fits =
       members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
     if (name !== "" && fits) this.teamsBySlot.set(place, { id: `${creator}-${nonce}`, creator, name, members });
@@ -80,8 +82,9 @@ export class Lists {
    */
   takeTeams(creators: readonly string[], events: readonly NostrEvent[]): void {
     const places = events.map((event) => `${event.pubkey} ${tagOf(event, "d")}`);
-    for (const [place, { creator }] of this.teamsBySlot)
+    for (const [place, { creator }] of this.teamsBySlot) {
       if (creators.includes(creator) && !places.includes(place)) this.teamsBySlot.delete(place);
+    }
     for (const event of events) this.take(event);
   }
 

@@ -53,15 +53,22 @@ export function openMessage({ event, number }: Found, secret: Uint8Array, key: s
     // `unwrapEvent` verifies the seal's signature and that its signer wrote the message. Hashing checks the field
     // types.
     const rumor = unwrapEvent(event, secret);
-    const [id, { pubkey: from, tags, kind, content, created_at }] = [getEventHash(rumor), rumor];
-    const [readers, [team], [purpose]] = [keysIn(tags), valuesOf(tags, "team"), valuesOf(tags, "purpose")];
+    const id = getEventHash(rumor);
+    const { pubkey: from, tags, kind, content, created_at } = rumor;
+    const readers = keysIn(tags);
+    const [team] = valuesOf(tags, "team");
+    const [purpose] = valuesOf(tags, "purpose");
     const conversation = team ?? (from === key ? readers[0] : from);
     if (kind !== CHAT_KINDS.message || conversation === undefined) return undefined;
     if (from !== key && !readers.includes(key)) return undefined;
     // A team ID must never look like a key, or an attacker could insert messages into a conversation with a friend.
     if (team !== undefined && !/^[0-9a-f]{64}-[0-9a-f]{8}$/.test(team)) return undefined;
     return {
-      ...{ id, number, from, conversation, text: content.slice(0, CHAT_LIMITS.text) },
+      id,
+      number,
+      from,
+      conversation,
+      text: content.slice(0, CHAT_LIMITS.text),
       hasOtherRecipients: team === undefined && readers.some((reader) => reader !== key && reader !== conversation),
       time: Math.min(Math.max(0, Math.floor(created_at)), LAST_SECOND),
       purpose: purpose === "request" || (purpose === "dismissal" && from === key) ? purpose : "text",

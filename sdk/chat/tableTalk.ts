@@ -13,8 +13,12 @@ const MAX_LINES = 50;
  * the recipient reply with its own setting.
  */
 const frameSchema = z.object({
-  ...{ table: z.string(), time: z.number(), allows: z.boolean(), asks: z.optional(z.boolean()) },
-  ...{ phrase: z.optional(z.enum(PHRASES)), text: z.optional(z.string().check(z.maxLength(MAX_CHAT_LENGTH))) },
+  table: z.string(),
+  time: z.number(),
+  allows: z.boolean(),
+  asks: z.optional(z.boolean()),
+  phrase: z.optional(z.enum(PHRASES)),
+  text: z.optional(z.string().check(z.maxLength(MAX_CHAT_LENGTH))),
 });
 type Said = Pick<z.output<typeof frameSchema>, "phrase" | "text" | "asks">;
 
@@ -76,8 +80,9 @@ export class TableTalk {
    * received the message.
    */
   async say(said: { readonly phrase: Phrase } | { readonly text: string }): Promise<boolean> {
-    if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH))
+    if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH)) {
       throw new ChatError("BAD_TEXT");
+    }
     const keys = [...this.neighbours.keys()].filter((key) => "phrase" in said || this.takesText(key));
     const isHeard = await this.send(keys, said);
     if (isHeard) this.add({ account: this.seats.own, ...said });

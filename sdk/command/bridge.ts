@@ -53,15 +53,17 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
     (await apiOf(server).accountsOfKey(address)).leaves
       .filter((leaf) => leaf.kind === "Account")
       .find(({ keys }) => keys.some((each) => each.address === address && each.expiry > chainSeconds(network)));
-  if ((await granted()) === undefined)
+  if ((await granted()) === undefined) {
     say(`To authorize the bridge to play for you, open ${server.origin}/account/grant?key=${address}&game=${game.id}`);
+  }
   const { owner, index } = await waitFor("the player to authorize the bridge", granted);
   await store.put(keyName(network, owner), key.privateKey);
   const player = await returning(server, network, owner, store, { account: index });
-  if (player === undefined)
+  if (player === undefined) {
     throw new CommandError(
       `The account of ${owner} has no funds on layer 2. Make a deposit at ${server.origin}/wallet`,
     );
+  }
   say(`Playing as ${owner}. If this is not your address, stop the bridge and delete the folder ${data}.`);
   const seat = new EngineSeat({ server, network, game, player, store, signal });
   await seat.resume();
@@ -74,7 +76,10 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
 async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promise<string> {
   const path = `/${randomBytes(16).toString("hex")}`;
   const sockets = new WebSocketServer({
-    ...{ host: "127.0.0.1", port, path, maxPayload: MAX_BYTES },
+    host: "127.0.0.1",
+    port,
+    path,
+    maxPayload: MAX_BYTES,
     verifyClient: ({ origin }: { readonly origin: string | undefined }) => origin === undefined,
   });
   let engine: WebSocket | undefined;

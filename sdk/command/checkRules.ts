@@ -30,8 +30,9 @@ interface GameTables {
 export async function checkRules(path: string): Promise<string> {
   const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
-  if (missing.length > 0)
+  if (missing.length > 0) {
     throw new CommandError(`${path} does not implement IGame. Missing functions: ${missing.join(", ")}`);
+  }
   if (!isHexString(code)) {
     throw new CommandError(
       `${path} does not contain valid, fully linked bytecode. If the contract uses a library, make the ` +
@@ -45,19 +46,21 @@ export async function checkRules(path: string): Promise<string> {
   if (fault !== undefined) throw new CommandError(`${path} ${fault}`);
   const admitted = `${path} passed the rules check: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
-  if (!isCallGas(callGas))
+  if (!isCallGas(callGas)) {
     throw new CommandError(
       `The game registry would reject ${path}: callGas is ${callGas}, but must be between ${MIN_CALL_GAS} ` +
         `and ${MAX_CALL_GAS}.`,
     );
+  }
   requireEnoughGas(path, callGas, gas);
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
 function requireEnoughGas(path: string, callGas: number, measuredGas: number): void {
   const problem = callGasProblem(callGas, measuredGas);
-  if (problem !== undefined)
+  if (problem !== undefined) {
     throw new CommandError(`${path}: ${problem} In the template, the limit is CALL_GAS in scripts/compile.ts.`);
+  }
 }
 
 /**
@@ -66,10 +69,12 @@ function requireEnoughGas(path: string, callGas: number, measuredGas: number): v
  */
 export async function checkTables(path: string, { tables, items }: GameTables): Promise<void> {
   const { abi, code, callGas = MAX_CALL_GAS } = readRules(path);
-  const [rules, setup] = [await testRules({ abi, callGas, deployedBytecode: code }), new Uint8Array()];
+  const rules = await testRules({ abi, callGas, deployedBytecode: code });
+  const setup = new Uint8Array();
   if (isSinglePlayer({ tables })) {
     if (items.length > 0) throw new CommandError("A single-player game cannot have items. Remove them from game.json.");
-    const [starting, scoring] = [{ used: 0n }, { used: 0n }];
+    const starting = { used: 0n };
+    const scoring = { used: 0n };
     await rules
       .start(new Uint8Array(32).fill(1), 1n, starting)
       .then((state) => rules.score(state, scoring))

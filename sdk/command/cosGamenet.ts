@@ -87,10 +87,11 @@ const forGame = (name: string, description: string): Command =>
 const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) => Promise<void>): Promise<void> =>
   withStudio({ ...options, say, key: keyOf(HERE, say, false) }, async (studio) => {
     const id = options.game ?? (await publishedVersions(studio, HERE)).at(-1);
-    if (id === undefined)
+    if (id === undefined) {
       throw new CommandError(
         "This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.",
       );
+    }
     return work(studio, id);
   });
 
@@ -142,9 +143,9 @@ atSite(
   );
 
 program.parseAsync().catch((error: unknown) => {
-  if (error instanceof ServerError)
+  if (error instanceof ServerError) {
     console.error(`The request to the site failed with ${printable(error.code)}. Try again.`);
-  else if (error instanceof CommandError || error instanceof SdkError) console.error(printable(error.message));
+  } else if (error instanceof CommandError || error instanceof SdkError) console.error(printable(error.message));
   else throw error;
   process.exit(1);
 });

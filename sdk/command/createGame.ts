@@ -17,8 +17,9 @@ export function createGame(installed: string, folder: string, isSinglePlayer = f
         "such as my-game.",
     );
   }
-  if (existsSync(folder))
+  if (existsSync(folder)) {
     throw new CommandError(`${folder} already exists, so nothing was written. Choose another folder name.`);
+  }
   const contract = name.replace(/(?:^|-)(.)/g, (_, first: string) => first.toUpperCase());
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 

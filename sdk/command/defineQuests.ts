@@ -51,13 +51,15 @@ export async function defineQuests(
       (await ask<GameQuests>(server, `/api/games/${gameId}/quests`)).quests.map(nameOf).includes(nameOf(terms));
     if (1_000 * terms.until < Date.now() || (await isShown())) continue;
     const { cap, minted } = await assets.read("itemOf", [terms.item]);
-    if (cap - minted < claims)
+    if (cap - minted < claims) {
       throw new CommandError(
         `${GAME_FILE}: a quest needs ${claims} of item ${item} as rewards, but only ${cap - minted} more ` +
           "can be minted. Lower the quest's claims, or use a new item as the reward.",
       );
-    if (!(await registry.read("isDeveloperOrOperator", [firstId, contract.address])))
+    }
+    if (!(await registry.read("isDeveloperOrOperator", [firstId, contract.address]))) {
       await registry.write(wallet, "setOperator", [firstId, contract.address, true]);
+    }
     await contract.write(wallet, "defineQuest", [terms]);
     await waitFor("the quest to appear on the site", isShown);
     say(`Created a quest that rewards item ${item}. It is open until ${quest.until}.`);

@@ -28,13 +28,13 @@ export async function dev(
   port: number,
   say: (line: string) => void,
 ): Promise<string> {
-  const [page, listeners, mutex] = [await bundle(installed, "./devPage.js"), new Set<ServerResponse>(), new Mutex()];
-  let [game, board, timer, isUncompiled] = [
-    {} as DevGame,
-    new Uint8Array() as Uint8Array,
-    undefined as NodeJS.Timeout | undefined,
-    false,
-  ];
+  const page = await bundle(installed, "./devPage.js");
+  const listeners = new Set<ServerResponse>();
+  const mutex = new Mutex();
+  let game = {} as DevGame;
+  let board = new Uint8Array() as Uint8Array;
+  let timer = undefined as NodeJS.Timeout | undefined;
+  let isUncompiled = false;
   const rebuild = async (): Promise<void> => {
     const before = JSON.stringify(game);
     try {
@@ -61,8 +61,9 @@ export async function dev(
     // Check the Host header to prevent DNS rebinding attacks.
     if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return response.writeHead(403).end();
     if (url === "/board") return response.writeHead(200, boardHeaders()).end(board);
-    if (url === "/game")
+    if (url === "/game") {
       return response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
+    }
     if (url !== "/changes") return response.writeHead(200, { "content-type": "text/html" }).end(page);
     listeners.add(response.once("close", () => listeners.delete(response)));
     return response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();

@@ -24,8 +24,9 @@ function add<Tag extends keyof HTMLElementTagNameMap>(
 /** Adds a drop-down menu whose selection is stored in the query string, and returns the selected value. */
 function menu(parent: Element, name: string, options: readonly (readonly [value: unknown, label: string])[]): string {
   const select = Object.assign(add(add(parent, "label", `${name} `), "select"), { name });
-  for (const [value, label] of options)
+  for (const [value, label] of options) {
     select.add(new Option(label, `${value}`, false, query.get(name) === `${value}`));
+  }
   select.onchange = () => {
     query.set(name, select.value);
     location.search = `${query}`;
@@ -44,7 +45,9 @@ async function show(): Promise<void> {
   if ("problem" in game) return void add(document.body, "pre", game.problem);
   const { manifest, compiled } = game;
   document.title = add(document.body, "h1", manifest.name).textContent;
-  const [form, status, failure] = [add(document.body, "form"), add(document.body, "p"), add(document.body, "p")];
+  const form = add(document.body, "form");
+  const status = add(document.body, "p");
+  const failure = add(document.body, "p");
   const main = add(document.body, "main");
   failure.role = "alert";
   const rules = await explainedRules(compiled, ({ message }) => void (failure.textContent = message));
@@ -64,7 +67,8 @@ async function show(): Promise<void> {
   const items: bigint[] = [];
   // Create one board for each seat, and a last one for a spectator.
   const boards = Array.from({ length: seats + 1 }, (_, seat) => {
-    const [box, name] = [add(main, "section"), seat < seats ? `Seat ${seat + 1}` : "Spectator"];
+    const box = add(main, "section");
+    const name = seat < seats ? `Seat ${seat + 1}` : "Spectator";
     if (seat === seats) add(box, "span", name);
     const isBot =
       seat < seats &&
@@ -76,7 +80,9 @@ async function show(): Promise<void> {
     if (seat < seats) items.push(BigInt(owned.length > 0 && menu(box, `Item ${seat + 1}`, [[0, "none"], ...owned])));
     const frame = Object.assign(document.createElement("iframe"), { title: name });
     const framed = frameBoard(frame as Frame, {
-      ...{ url: "/board", isBot, language },
+      url: "/board",
+      isBot,
+      language,
       async play(move) {
         failure.textContent = "";
         const error = seat < seats ? await table?.play(seat, move) : "BUSY";

@@ -26,7 +26,8 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   const { server, network, provider, say } = studio;
   await requireDeveloper(studio, gameId);
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
-  const [versions, symbol] = [await requireIndexed(server, gameId), nativeSymbolOf(network)];
+  const versions = await requireIndexed(server, gameId);
+  const symbol = nativeSymbolOf(network);
   const { players, tables, itemsSold, salesWei } = await ask<GameStats>(server, `/api/games/${gameId}/stats`);
   say(`Game IDs: ${versions.join(", ")}\nPlayers: ${players}\nFinished tables: ${tables}`);
   say(`Items sold: ${itemsSold} for ${formatEther(salesWei)} ${symbol}, including resales\n`);
@@ -36,8 +37,9 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   for (const id of versions) found.push(...(await findFees(studio, layer2, id, minWei)));
   const incomes = found.filter(({ asset }) => !asset);
   say(formatIncome(`Unpaid ${symbol}`, [...incomes, ...(await findCredits(studio))]));
-  if (found.some((income) => income.asset && totalOf(income) > 0n))
+  if (found.some((income) => income.asset && totalOf(income) > 0n)) {
     say(`You also have income in another token. This command withdraws only ${symbol}. See guides/items.md.`);
+  }
   if (to === undefined) return say("To withdraw, run this command with --to <address>.");
 
   const run = { to, symbol, say, minWei };

@@ -84,10 +84,11 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
   }
   const collections = await collectionsOf(studio, gameId);
   const worthwhile = collections.filter(({ fees, royalties }) => shareOf(BigInt(fees)) + BigInt(royalties) >= minWei);
-  if (worthwhile.length < collections.length)
+  if (worthwhile.length < collections.length) {
     studio.say(
       `Withdrawals that are worth less than their gas, and are left out: ${collections.length - worthwhile.length}`,
     );
+  }
   for (const { index, asset, item = 0, ...amounts } of worthwhile) {
     if (await layer2.contracts.isClaimed(index)) continue;
     const proof = await finalProof(layer2, index);
@@ -143,8 +144,9 @@ async function finalProof({ sequencer }: Layer2, index: number) {
 /** Returns the leaves in which a game's rake accumulates, and those of the markets for the items of its shop. */
 async function earningLeaves({ assets }: Studio, { sequencer }: Layer2, gameId: number) {
   const markets = [];
-  for (let number = Number(await assets.read("itemCount", [gameId])); number > 0; number--)
+  for (let number = Number(await assets.read("itemCount", [gameId])); number > 0; number--) {
     markets.push(...(await sequencer.marketsOf(equipmentId(gameId, number))));
+  }
   return [...(await sequencer.games()).filter((leaf) => leaf.gameId === BigInt(gameId)), ...markets];
 }
 

@@ -13,10 +13,24 @@ export const GAME_FILE = "game.json";
 
 /** The extensions of the files that a board can import as `data:` URLs. The template's `assets.d.ts` declares them. */
 export const ASSET_TYPES = [
-  ...["png", "webp", "jpg", "svg", "glb"],
-  ...["mp3", "ogg", "wav", "m4a"],
-  ...["woff2", "woff", "ttf", "otf"],
-  ...["wasm", "data", "pck", "bin", "gz"],
+  "png",
+  "webp",
+  "jpg",
+  "svg",
+  "glb",
+  "mp3",
+  "ogg",
+  "wav",
+  "m4a",
+  "woff2",
+  "woff",
+  "ttf",
+  "otf",
+  "wasm",
+  "data",
+  "pck",
+  "bin",
+  "gz",
 ];
 
 /**
@@ -116,11 +130,12 @@ export async function packGame(folder: string): Promise<PackedGame> {
     return add(bytes);
   };
   const board = source.board.endsWith(".html") ? read(join(folder, source.board)) : await bundle(folder, source.board);
-  if (board.length > MAX_BYTES.board)
+  if (board.length > MAX_BYTES.board) {
     throw new CommandError(
       `The board has ${board.length} bytes, but the limit is ${MAX_BYTES.board}. Imported files grow by a third, so ` +
         "compress or remove the largest ones.",
     );
+  }
   const items = source.items.map((item) => ({
     ...item,
     picture: picture(item.picture),
@@ -128,10 +143,11 @@ export async function packGame(folder: string): Promise<PackedGame> {
   }));
   const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
-  if (text.length > MAX_BYTES.manifest)
+  if (text.length > MAX_BYTES.manifest) {
     throw new CommandError(
       `The manifest built from ${GAME_FILE} exceeds ${MAX_BYTES.manifest} bytes. Shorten the text in that file.`,
     );
+  }
   const { cid } = fileIdOf(text);
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }
@@ -140,9 +156,18 @@ export async function packGame(folder: string): Promise<PackedGame> {
 export async function bundle(folder: string, entry: string): Promise<Uint8Array> {
   const inlined = ASSET_TYPES.map((type) => [`.${type}`, "dataurl"] as const);
   const { outputFiles } = await build({
-    ...{ absWorkingDir: resolve(folder), entryPoints: [entry], outdir: "board", loader: Object.fromEntries(inlined) },
-    ...{ bundle: true, minify: true, write: false, target: "es2022", logLevel: "silent", charset: "utf8" },
-    ...{ plugins: [skipNodeModules], define: { "import.meta.url": "location.href" } },
+    absWorkingDir: resolve(folder),
+    entryPoints: [entry],
+    outdir: "board",
+    loader: Object.fromEntries(inlined),
+    bundle: true,
+    minify: true,
+    write: false,
+    target: "es2022",
+    logLevel: "silent",
+    charset: "utf8",
+    plugins: [skipNodeModules],
+    define: { "import.meta.url": "location.href" },
   }).catch((cause: Error): never => {
     throw new CommandError(`Could not bundle ${entry}. ${cause.message}`, { cause });
   });

@@ -44,14 +44,16 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
   const { server, network, provider, wallet, contracts, say } = studio;
   const game = await packGame(folder);
   const { id, firstId } = await register(studio, folder, { ...game, ...(await rulesOf(folder, game)) }, confirm);
-  const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
+  const gameId = BigInt(id);
+  const vault = new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider);
   const usesLayer2 = !isSinglePlayer(game.manifest);
-  if (usesLayer2 && !(await vault.read("isListed", [id, ASSET.BNB])))
+  if (usesLayer2 && !(await vault.read("isListed", [id, ASSET.BNB]))) {
     await new RollupClient({ rollup: network.rollup, vault: vault.address }, provider).listGame(
       wallet,
       gameId,
       ASSET.BNB,
     );
+  }
   await uploadFiles(server.origin, [...game.files.values()], { game: id }).catch((cause: Error) => {
     throw new CommandError(
       `Could not upload the game's files (${cause.message}): ${cause.cause}. Run the command again.`,
@@ -69,8 +71,9 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
     await waitFor("the site to index the new version", async () => (await versionsAt(server, id))[0] === firstId);
     say(`If the site lists an earlier version, the link leads there until it lists ${server.origin}/play/${id}.`);
   }
-  if (network.filesOrigin === undefined)
+  if (network.filesOrigin === undefined) {
     say("This site serves only its sample games. Ask its operator to set filesOrigin, so that players can open yours.");
+  }
   say(`Play it at ${server.origin}/play/${firstId}`);
   const goal = usesLayer2 ? "enable wagers" : "appear on the home page";
   say(`To ${goal}, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
@@ -82,8 +85,9 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
   const path = join(folder, source.contract);
   await checkRules(path);
   const { code, callGas } = readRules(path);
-  if (callGas === undefined)
+  if (callGas === undefined) {
     throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
+  }
   await checkTables(path, manifest);
   return { code, callGas, rakeBps: source.rakeBps };
 }
@@ -92,7 +96,8 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
 export async function register(studio: Registrar, folder: string, game: Release, confirm: Confirm) {
   const { wallet, registry, say } = studio;
   const versions = await publishedVersions(studio, folder);
-  const [firstId, lastId] = [versions[0], versions.at(-1)];
+  const firstId = versions[0];
+  const lastId = versions.at(-1);
   if (firstId !== undefined && lastId !== undefined) {
     await requireDeveloper(studio, firstId);
     await requireItemsKept(studio, firstId, game);
@@ -100,23 +105,26 @@ export async function register(studio: Registrar, folder: string, game: Release,
       await updateManifest(studio, lastId, gameUri(game.cid, lastId === firstId ? undefined : firstId));
       return { id: lastId, firstId };
     }
-    if ((await requireIndexed(studio.server, firstId)).length >= MAX_VERSIONS)
+    if ((await requireIndexed(studio.server, firstId)).length >= MAX_VERSIONS) {
       throw new CommandError(
         `A game can have ${MAX_VERSIONS} versions. Delete published.json to publish a separate game.`,
       );
+    }
     say(
       `The rules, callGas or rakeBps differ from those of game ${lastId}, or it is retired. A new version keeps the ` +
         "game's link, items, shop and ratings. Quests belong to one version, so run `cos-gamenet items` afterwards to " +
         "create them for the new one.",
     );
-    if (!(await confirm(`Register version ${versions.length + 1} permanently?`)))
+    if (!(await confirm(`Register version ${versions.length + 1} permanently?`))) {
       throw new CommandError("Nothing was published. To register a new version without being asked, add --yes.");
+    }
   }
   const id = Number(await registry.read("gameCount", [])) + 1;
   const creation = creationOf(withGameId(game.code, firstId ?? id));
   const rules = (await (await wallet.sendTransaction({ data: creation })).wait())?.contractAddress;
-  if (!rules)
+  if (!rules) {
     throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
+  }
   saveVersions(studio, folder, [...versions, id]);
   await registry
     .write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id])
@@ -137,8 +145,9 @@ async function requireItemsKept({ assets }: Registrar, firstId: number, { manife
     const item = await assets.read("itemOf", [equipmentId(firstId, number)]).catch((error: SdkError) => {
       if (error.code !== "CHAIN_REVERTED") throw error;
     });
-    if (item !== undefined)
+    if (item !== undefined) {
       throw new CommandError(`Item ${number} is in the shop, so ${GAME_FILE} must keep listing it.`);
+    }
   }
 }
 

@@ -34,7 +34,8 @@ export async function publishedVersions({ registry, network, server }: Place, fo
   const [first = Infinity, ...saved] = [readFile(folder)[network.id] ?? []].flat();
   if (first > count) return [];
   const developerOf = async (id: number): Promise<string> => (await registry.read("gameOf", [id])).developer;
-  const [versions, developer] = [[first], await developerOf(first)];
+  const versions = [first];
+  const developer = await developerOf(first);
   for (const id of new Set([...saved, ...(await versionsAt(server, first))])) {
     if (id <= first || id > count || firstIdIn(await registry.read("metadataOf", [id])) !== first) continue;
     if ((await developerOf(id)) === developer) versions.push(id);
@@ -58,9 +59,10 @@ export async function requireIndexed(server: Server, gameId: number): Promise<nu
 /** @throws `CommandError` unless the studio's key is the game's developer. */
 export async function requireDeveloper({ registry, wallet }: Registry, gameId: number): Promise<void> {
   const { developer } = await registry.read("gameOf", [gameId]);
-  if (developer !== wallet.address)
+  if (developer !== wallet.address) {
     throw new CommandError(
       `Game ${gameId} belongs to ${developer}, and only that account can publish versions of it or withdraw its income. ` +
         `Use that account's key, or delete ${PUBLISHED_FILE} to publish a separate game.`,
     );
+  }
 }

@@ -26,10 +26,11 @@ type Item = GameSource["items"][number];
  */
 export async function stockShop(studio: Studio, versionId: number, { items, quests }: GameSource): Promise<void> {
   const { server, network, provider, wallet, say } = studio;
-  if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
+  if (items.length === 0 || items.some(({ number }, at) => number !== at + 1)) {
     throw new CommandError(
       `${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`,
     );
+  }
   const uri = await studio.registry.read("metadataOf", [versionId]);
   const gameId = firstIdIn(uri) ?? versionId;
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
@@ -51,17 +52,16 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   );
   for (const { number, price } of items) {
     const id = equipmentId(gameId, number);
-    const [market, stock, receive] = [
-      await waitFor("the item's market to open on layer 2", () => marketOf(id)),
-      await stockOf(account, id),
-      await account.balance(ASSET.BNB),
-    ];
-    if (stock !== undefined)
+    const market = await waitFor("the item's market to open on layer 2", () => marketOf(id));
+    const stock = await stockOf(account, id);
+    const receive = await account.balance(ASSET.BNB);
+    if (stock !== undefined) {
       await account.offerItem(stock, market, receive?.index ?? 0, {
         amount: stock.amount,
         price: parseEther(price),
         until: await layer2.after(OFFER_SECONDS),
       });
+    }
     const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;
     say(`item ${number}: ${status}`);
   }
@@ -78,8 +78,9 @@ async function depositStock(
   amount: bigint,
 ): Promise<bigint> {
   await layer2.contracts.requireDeposit({ item, amount });
-  if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault])))
+  if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault]))) {
     await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
+  }
   return layer2.contracts.depositItems(wallet, item, amount, wallet.address, account.index);
 }
 

@@ -83,8 +83,9 @@ export async function waitFor<Value>(what: string, read: () => Promise<Value | u
 export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): string {
   const file = join(folder, KEY_FILE);
   if (!process.env.STUDIO_KEY && !existsSync(file)) {
-    if (!mayCreate)
+    if (!mayCreate) {
       throw new CommandError(`There is no ${KEY_FILE} here. Go to your game's folder, or set STUDIO_KEY.`);
+    }
     writeFileSync(file, Wallet.createRandom().privateKey, { mode: 0o600, flag: "wx" });
     say(
       `Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +
@@ -92,10 +93,11 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
     );
   }
   const key = process.env.STUDIO_KEY || readFileSync(file, "utf8").trim();
-  if (!isHexString(key, 32))
+  if (!isHexString(key, 32)) {
     throw new CommandError(
       `STUDIO_KEY or ${KEY_FILE} does not contain a valid private key. Expected 0x followed by 64 hex digits.`,
     );
+  }
   return key;
 }
 
@@ -147,14 +149,16 @@ class LimitedWallet extends Wallet {
 function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contracts: Studio["contracts"]): void {
   // A transaction signed with chain ID 0 can be replayed on any chain.
   if (BigInt(chainId) <= 0n) throw new CommandError("The site reported an invalid chain ID. Check --site.");
-  const [file, { GameAssets, GameQuests, RollupVault }] = [join(folder, `chain-${BigInt(chainId)}.json`), contracts];
+  const file = join(folder, `chain-${BigInt(chainId)}.json`);
+  const { GameAssets, GameQuests, RollupVault } = contracts;
   const named = { rollup, GameAssets, GameQuests, RollupVault };
   if (!existsSync(file)) writeFileSync(file, `${JSON.stringify(named, null, 2)}\n`);
-  if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named))
+  if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named)) {
     throw new CommandError(
       `The site reported contract addresses that differ from those saved in ${file}. These contracts get ` +
         "permissions over your game and items, so delete that file only if you trust the site.",
     );
+  }
 }
 
 /**
@@ -179,18 +183,17 @@ export async function withStudio<Result>(
     staticNetwork: true,
   });
   try {
-    const [wallet, assets] = [
-      new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to),
-      new ContractClient(contracts.GameAssets, GAME_ASSETS, provider),
-    ];
+    const wallet = new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to);
+    const assets = new ContractClient(contracts.GameAssets, GAME_ASSETS, provider);
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
     const isFunded = async (): Promise<boolean> => (await provider.getBalance(wallet.address)) > 0n;
     if (!isReadOnly && !(await isFunded())) {
-      if (!isLocal)
+      if (!isLocal) {
         throw new CommandError(
           `The studio account has no funds for gas. Send about 0.01 ${home?.nativeSymbol} on ${home?.name} ` +
             `to ${wallet.address}, then run the command again.`,
         );
+      }
       await ask(server, "/local/faucet", { address: wallet.address });
       await waitFor("funds from the faucet", isFunded);
     }

@@ -89,8 +89,9 @@ export class EasReader {
     const line: [EasAttestation, ...EasAttestation[]] = [attestation];
     while (line[0].refersTo !== undefined) {
       const earlier = await this.attestation(line[0].refersTo);
-      if (!earlier || !format.follows(line[0], earlier) || line.length === format.ATTESTATION_LIMITS.stepsInLine)
+      if (!earlier || !format.follows(line[0], earlier) || line.length === format.ATTESTATION_LIMITS.stepsInLine) {
         return undefined;
+      }
       line.unshift(earlier);
     }
     return line;

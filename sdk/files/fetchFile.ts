@@ -6,7 +6,8 @@ import { ServerError } from "../site/server";
  * The timeout for downloading one block from a file server, in milliseconds. To allow for slow mobile connections, it
  * is extended by one millisecond for every `BYTES_PER_MS` bytes received.
  */
-const [BLOCK_MS, BYTES_PER_MS] = [10_000, 20];
+const BLOCK_MS = 10_000;
+const BYTES_PER_MS = 20;
 /** The size limit for an IPFS root block, in bytes. It is enough for the root of the largest allowed file. */
 const ROOT_BYTES = 8_192;
 /** The size limit for a site's response to `GET /network`, in bytes. */
@@ -41,8 +42,9 @@ export async function fetchFile(servers: FileServers, { cid, size }: FileId): Pr
     const root = await fromAny(origins, servers, cid, ROOT_BYTES);
     leaves = leavesOf(root).map((leaf, at) => ({ cid: leaf, size: Math.min(BLOCK_BYTES, size - at * BLOCK_BYTES) }));
     const isRaw = leaves.every((leaf) => leaf.cid.startsWith("bafkrei"));
-    if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || bytesToHex(rootOf(leaves)) !== bytesToHex(root))
+    if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || bytesToHex(rootOf(leaves)) !== bytesToHex(root)) {
       throw wrong;
+    }
   }
   const file = new Uint8Array(size);
   for (const [at, leaf] of leaves.entries()) {
@@ -136,7 +138,8 @@ export async function readAtMost(
     // Do not follow redirects, because they would let the file server direct the request to any address.
     const { status, body } = await fetch(url, { signal: ended.signal, redirect: "manual" });
     if (status !== 200 || body === null) return status;
-    const [reader, bytes] = [body.getReader(), new Uint8Array(max)];
+    const reader = body.getReader();
+    const bytes = new Uint8Array(max);
     for (let length = 0; ;) {
       const { done, value } = await reader.read();
       if (done) return bytes.subarray(0, length);

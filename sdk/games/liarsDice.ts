@@ -63,7 +63,9 @@ export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
   read(state) {
     const at = (index: number): number => state[index] ?? 0;
     const players = [...Array(at(0)).keys()];
-    const [quantity, face, bidder] = [at(4), at(5), at(6)];
+    const quantity = at(4);
+    const face = at(5);
+    const bidder = at(6);
     return {
       phase: PHASES[at(1)] ?? "over",
       round: at(2),

@@ -162,7 +162,8 @@ export class GovernanceClient {
       Promise.all(others.map(bondWith)),
     ]);
     if (isRemoved) return { pledges: 0n, pool: 0n, bonds: [], choice, total: 0n, isRemoved };
-    const [pool, bonds] = [wholePool - overridden, found.flat()];
+    const pool = wholePool - overridden;
+    const bonds = found.flat();
     const total = bonds.reduce((sum, { amount }) => sum + amount, pledges + pool);
     return { pledges, pool, bonds, choice, total, isRemoved };
   }
@@ -234,8 +235,9 @@ export class GovernanceClient {
     reason = "",
   ): Promise<PreparedCall & { readonly weight: bigint }> {
     const state = await this.governor.read("state", [id]);
-    if (PROPOSAL_STATES[Number(state)] !== "active")
+    if (PROPOSAL_STATES[Number(state)] !== "active") {
       throw this.governor.revert("GovernorUnexpectedProposalState", [id, state, ACTIVE_BITMAP]);
+    }
     const { total, bonds, isRemoved } = await this.votingPower(voter, id);
     if (total === 0n) throw this.governor.revert(isRemoved ? "ValidatorRemoved" : "NoVotes", [voter]);
     const args = [id, SUPPORTS.indexOf(choice), reason, voteParams(bonds.map(({ validator }) => validator))] as const;

@@ -26,8 +26,9 @@ export const PASSKEY_INPUT: Uint8Array = new TextEncoder().encode(LABEL);
  * @throws `RangeError` if `prfOutput` is not 32 bytes long.
  */
 export async function wordsOfPasskey(prfOutput: Uint8Array): Promise<string> {
-  if (prfOutput.length !== PRF_BYTES)
+  if (prfOutput.length !== PRF_BYTES) {
     throw new RangeError(`the PRF output must be ${PRF_BYTES} bytes, got ${prfOutput.length}`);
+  }
   return wordsOfEntropy(await hkdf(prfOutput, LABEL, ENTROPY_BYTES));
 }
 

@@ -586,8 +586,9 @@ export class L2Account {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
       const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected, isFree);
       const [index] = receipt.leaves;
-      if (index === undefined || signedAs === undefined)
+      if (index === undefined || signedAs === undefined) {
         throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
+      }
       return { receipt, index, signedAs, owners };
     });
   }
@@ -610,8 +611,9 @@ function slotOf(account: LeafOf<"Account">, key: string): number {
  */
 function slotFor(account: LeafOf<"Account">, key: string): number {
   const slot = keySlot(account, key) || keySlot(account, ZeroAddress) || account.keys.length + 1;
-  if (slot > MAX_KEYS)
+  if (slot > MAX_KEYS) {
     throw new SdkError("NO_FREE_SLOT", { context: { keys: account.keys.map(({ address }) => hexlify(address)) } });
+  }
   return slot;
 }
 

@@ -68,8 +68,9 @@ export class L2Sender {
   /** Remembers the signer's next nonce from a copy of the account. */
   remember({ owner, nonce, keys }: L2Holder): void {
     const slot = [owner, ...keys.map(({ address }) => address)].indexOf(this.signer.address.toLowerCase());
-    if (slot >= 0)
+    if (slot >= 0) {
       this.next = { holder: this.index, owner: getBytes(owner), slot, nonce: keys[slot - 1]?.nonce ?? nonce };
+    }
   }
 
   /**
@@ -157,9 +158,9 @@ export class L2Sender {
       const [result] = await this.sequencer.submit([signed], seatProof).catch((cause: unknown) => {
         if (!(cause instanceof SdkError)) throw cause;
         const details = { context: { ...cause.context, ...named }, cause };
-        if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503)
+        if (cause.code === "SEQUENCER_UNAVAILABLE" || cause.context.status === 503) {
           unknown = new SdkError("SEQUENCER_UNAVAILABLE", details);
-        else if (!unknown) throw new SdkError(cause.code, details);
+        } else if (!unknown) throw new SdkError(cause.code, details);
         return [];
       });
       if (result === undefined) continue;

@@ -460,8 +460,9 @@ export class SequencerApi {
    * @param session The session's ID, or a leaf index to get whichever session is at that leaf now.
    */
   async session(session: SessionId | number): Promise<L2Session | undefined> {
-    if (typeof session === "number")
+    if (typeof session === "number") {
       return about(await this.find(`/rollup/sessions/${session}`, SESSION), { index: session });
+    }
     const found = await this.session(session.index);
     return found?.opening === session.opening ? found : undefined;
   }

@@ -134,11 +134,13 @@ export class MarketClient {
   async createOrder(terms: OrderTerms, now = localTime()): Promise<MarketOrder> {
     const { side, maker, id, amount, unitPrice, expiry, token = ZeroAddress, taker = ZeroAddress } = terms;
     if (amount <= 0n) throw invalid("amount", "The quantity must be at least 1.");
-    if (unitPrice <= 0n)
+    if (unitPrice <= 0n) {
       throw invalid("unitPrice", "The price must be above zero. To give an asset away, transfer it instead.");
+    }
     if (expiry <= now) throw invalid("expiry", "The expiry must be in the future.");
-    if (BigInt(taker) === BigInt(maker))
+    if (BigInt(taker) === BigInt(maker)) {
       throw invalid("taker", "The taker cannot be the account that signs the order. Choose another account, or none.");
+    }
     const [maxFeeBps, counter] = await Promise.all([
       this.market.read("feeBps", []),
       this.market.read("counterOf", [maker]),
@@ -240,7 +242,8 @@ export class MarketClient {
     agreed: AgreedTerms,
   ): Promise<PreparedCall> {
     requireAgreed(order, agreed);
-    const [hash, filled] = [orderHash(order, this.venue), await this.filled(order)];
+    const hash = orderHash(order, this.venue);
+    const filled = await this.filled(order);
     if (amount <= 0n) throw this.market.revert("FillsNothing", [hash]);
     if (filled === CANCELLED) throw this.market.revert("OrderIsCancelled", [hash]);
     if (filled + amount > order.amount) throw this.market.revert("OrderExhausted", [amount, order.amount - filled]);
@@ -281,7 +284,8 @@ export class MarketClient {
   }
 
   private takerPayment(order: MarketOrder, amount: bigint): Partial<Pick<PreparedCall, "value" | "approval">> {
-    const [spender, total] = [this.venue.market, order.unitPrice * amount];
+    const spender = this.venue.market;
+    const total = order.unitPrice * amount;
     if (order.side === SIDE.bid) return { approval: { kind: "erc1155", token: this.assets.address, spender } };
     if (order.token === ZeroAddress) return { value: total };
     return { approval: { kind: "erc20", token: order.token, spender, amount: total } };
@@ -291,16 +295,19 @@ export class MarketClient {
     if (token !== ZeroAddress) {
       const address = await this.market.read("SPLITTER", []);
       const splitter = new BoundContract(address, ALLOWED_TOKENS, this.reader, MARKET_ERRORS);
-      if (!(await splitter.read("isTokenAllowed", [token])))
+      if (!(await splitter.read("isTokenAllowed", [token]))) {
         throw invalid("token", "The market accepts only BNB, COS and tokens that the revenue splitter allows.");
+      }
     }
     if (side === SIDE.bid) {
-      if (readAssetId(id)?.bound === true)
+      if (readAssetId(id)?.bound === true) {
         throw invalid("id", "The asset is not transferable, so nobody could sell it to you.");
+      }
       return;
     }
     const transferable = await this.assets.read("transferableOf", [maker, id]);
-    if (transferable < amount)
+    if (transferable < amount) {
       throw invalid("amount", `${maker} can transfer only ${transferable} of asset ${id} right now.`);
+    }
   }
 }

@@ -5,7 +5,8 @@ const WINDOW_MS = 5_000;
  * the number of signatures that a Nostr relay can make a client verify.
  */
 export function allowance(max: number): () => boolean {
-  let [since, used] = [performance.now(), 0];
+  let since = performance.now();
+  let used = 0;
   return () => {
     if (performance.now() - since > WINDOW_MS) [since, used] = [performance.now(), 0];
     return ++used <= max;

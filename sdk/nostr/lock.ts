@@ -9,7 +9,9 @@ import { RelayError } from "./relayError";
  * item ID and the file's encryption key. The latter two are encrypted for the key server with the one-time key.
  */
 const HEADER = /^LOCK1([0-9a-f]{64})([\w+/]{260})$/;
-const [HEADER_BYTES, NONCE_BYTES, TAG_BYTES] = [329, 12, 16];
+const HEADER_BYTES = 329;
+const NONCE_BYTES = 12;
+const TAG_BYTES = 16;
 /** The number of bytes that locking adds to a file's content. */
 export const LOCK_BYTES = HEADER_BYTES + NONCE_BYTES + TAG_BYTES;
 

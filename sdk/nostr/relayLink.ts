@@ -8,7 +8,8 @@ import { socketAt, type Server } from "../site/server";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { allowance } from "./allowance";
 
-const [FIRST_RETRY_MS, LAST_RETRY_MS] = [500, 30_000];
+const FIRST_RETRY_MS = 500;
+const LAST_RETRY_MS = 30_000;
 /** How long to wait for a response from a Nostr relay, in milliseconds. */
 export const RESPONSE_TIMEOUT_MS = 10_000;
 /** The maximum size of a frame from a Nostr relay. The largest legitimate frame contains a stored event of 16 KiB. */
@@ -17,7 +18,8 @@ export const MAX_RELAY_FRAME_BYTES = 17_408;
  * The maximum number of events to verify and decrypt per five seconds, and the maximum number of conversation keys to
  * cache.
  */
-const [MAX_EVENTS, MAX_CONVERSATIONS] = [300, 256];
+const MAX_EVENTS = 300;
+const MAX_CONVERSATIONS = 256;
 
 const frameSchema = z.union([
   nearSchema,
@@ -138,8 +140,9 @@ export class RelayLink {
     socket.addEventListener("error", () => undefined);
     socket.addEventListener("close", () => this.socket === socket && this.retry());
     socket.addEventListener("message", ({ data }) => {
-      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES)
+      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES) {
         this.receive(data);
+      }
     });
   }
 

@@ -6,7 +6,8 @@ import { vouchesFor } from "./voucher";
 /**
  * The maximum number of vouchers to verify per five seconds, and the maximum number of verification results to cache.
  */
-const [MAX_CHECKS, MAX_VERDICTS] = [200, 1_000];
+const MAX_CHECKS = 200;
+const MAX_VERDICTS = 1_000;
 const LATER_MS = 1_000;
 
 /** A nearby visitor of the virtual world. */

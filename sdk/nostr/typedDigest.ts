@@ -15,7 +15,10 @@ interface Domain {
 export function typedDigest(domain: Domain, type: string, ...fields: readonly (string | number)[]): string {
   const separator = struct(
     "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)",
-    ...[id(domain.name), id(domain.version), domain.chainId, domain.verifyingContract],
+    id(domain.name),
+    id(domain.version),
+    domain.chainId,
+    domain.verifyingContract,
   );
   return keccak256(concat(["0x1901", separator, struct(type, ...fields)]));
 }

@@ -13,7 +13,8 @@ import { Sight, type Visitor } from "./sight";
  * The number of attempts to send a request to a key server while the connection is down or rate-limited, and the delay
  * between attempts in milliseconds.
  */
-const [ATTEMPTS, PAUSE_MS] = [20, 500];
+const ATTEMPTS = 20;
+const PAUSE_MS = 500;
 /**
  * The maximum number of visitors from whom chat messages are accepted during one visit. Entries are never evicted,
  * because an evicted visitor's messages could be replayed.
@@ -102,7 +103,8 @@ export class Visit {
    */
   async say(text: string): Promise<number> {
     if (text.length === 0 || text.length > MAX_CHAT_LENGTH) throw new RelayError("BAD_TEXT");
-    const [line, receivers] = [["n", `${++this.lines}`], this.sight.keys()];
+    const line = ["n", `${++this.lines}`];
+    const receivers = this.sight.keys();
     const deliveries: Promise<Delivery>[] = [];
     await (this.saying = this.saying.then(async () => {
       for (const key of receivers) {
@@ -168,10 +170,12 @@ export class Visit {
     clearTimeout(this.throttle);
     this.throttle = undefined;
     if (!this.link.isConnected) return;
-    const [{ alias }, { shown, voucher }] = [this.handlers, this];
+    const { alias } = this.handlers;
+    const { shown, voucher } = this;
     const own = shown && voucher ? { alias, voucher, ...shown } : alias && { alias };
     const card = cardSchema.safeParse(own).data ?? null;
-    const [poseText, cardText] = [this.pose?.join(), JSON.stringify(card)];
+    const poseText = this.pose?.join();
+    const cardText = JSON.stringify(card);
     if (poseText === this.sentPose && cardText === this.sentCard) return;
     if (cardText !== this.sentCard) this.link.send("SHOW", card);
     if (poseText !== this.sentPose) this.link.send("POSE", this.pose);
@@ -187,8 +191,9 @@ export class Visit {
   }
 
   private take(event: NostrEvent, text: string): void {
-    if (event.kind === KINDS.response)
+    if (event.kind === KINDS.response) {
       return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(keyResponseSchema, text));
+    }
     this.heard.set(event.pubkey, Number(tagOf(event, "n")));
     if (text.length <= MAX_CHAT_LENGTH) this.handlers.onChat(event.pubkey, text);
   }
@@ -204,11 +209,12 @@ export class Visit {
     try {
       for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {
         const delivery = await this.link.publish(event);
-        if (delivery === "taken")
+        if (delivery === "taken") {
           return await Promise.race([
             response,
             new Promise<undefined>((end) => (timer = setTimeout(() => end(undefined), RESPONSE_TIMEOUT_MS))),
           ]);
+        }
         if (delivery === "lost" && this.link.isConnected) break;
         await pause(PAUSE_MS);
       }

@@ -78,7 +78,8 @@ const OUT_OF_RANGE: Explanation = [
 /** Creates rules that resolve to the result of `onFailure` where other `Rules` resolve to `undefined`. */
 export async function explainedRules<Failed>(compiled: CompiledRules, onFailure: (failure: RulesFailure) => Failed) {
   const { abi = [], callGas = MAX_CALL_GAS } = compiled;
-  const [code, evm] = [getBytes(withGameId(compiled.deployedBytecode, TEST_GAME_ID)), await createRulesEvm()];
+  const code = getBytes(withGameId(compiled.deployedBytecode, TEST_GAME_ID));
+  const evm = await createRulesEvm();
   requirePure(code, {});
   const explain = (name: keyof TestRules, data: Uint8Array): Explanation => {
     const { kind, output } = evm.run(code, data, callGas);
@@ -129,8 +130,9 @@ function explainRevert(abi: InterfaceAbi, data: Uint8Array): Explanation {
 
 function explainResult(name: keyof TestRules, output: Uint8Array): Explanation {
   if (name === "turn" || name === "score") return ["MALFORMED_RESULT", "must return one uint256"];
-  if (name === "outcome")
+  if (name === "outcome") {
     return ["MALFORMED_RESULT", "must return one share per player, which add up to 10000 once the game is over"];
+  }
   // An ABI-encoded state starts with two words: its offset and its length.
   if (output.length <= 64 + MAX_STATE_BYTES) return ["MALFORMED_RESULT", "must return a state of at least one byte"];
   const length = BigInt(hexlify(output.subarray(32, 64)));

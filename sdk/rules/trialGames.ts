@@ -36,12 +36,13 @@ export async function playTrials(rules: Rules): Promise<Trials> {
   const games = new TrialGames(rules);
   for (let players = 1n; players <= MAX_PLAYERS; players++) await games.play(players);
   const { gas, fault, ends } = games;
-  if (gas === 0)
+  if (gas === 0) {
     return {
       gas,
       fault,
       summary: "no trial game could be started: add your own test that moves after the end are rejected",
     };
+  }
   const lines = (["a final move", "a missed deadline"] as const).map((end) =>
     ends.has(end)
       ? `moves after ${end} are rejected`

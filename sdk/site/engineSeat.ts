@@ -72,8 +72,13 @@ export class EngineSeat {
    */
   private async findMatch({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
     const { server, network, game, player, signal } = this.options;
-    if (this.matchmaking !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")
+    if (
+      this.matchmaking !== undefined ||
+      this.table?.view.phase === "playing" ||
+      this.table?.view.phase === "waiting"
+    ) {
       return "BUSY";
+    }
     const matchmaking = (this.matchmaking = new AbortController());
     try {
       const fast = await fastStake(player.api);
@@ -104,7 +109,8 @@ export class EngineSeat {
 
   private async sit(session: SessionId, agreed?: TableSettings): Promise<void> {
     const { server, network, game, player, store, signal } = this.options;
-    const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
+    const rules = await rulesOfCode(game.code, game.callGas);
+    const forcing = forcingAt(server, network, session);
     const table: Table = new Table({
       api: player.api,
       player,

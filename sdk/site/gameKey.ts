@@ -29,13 +29,16 @@ export interface GameKey {
  * @throws `SdkError` with `NO_FREE_SLOT` if the account has no free key slot, or the errors of `L2Account.send`.
  */
 export async function grantGameKey(server: Server, network: ReadyNetwork, owner: Owner, terms: GameKey): Promise<void> {
-  const [api, key, gameId] = [apiOf(server), terms.key.toLowerCase(), BigInt(terms.gameId)];
+  const api = apiOf(server);
+  const key = terms.key.toLowerCase();
+  const gameId = BigInt(terms.gameId);
   const accounts = await api.accountsOf(owner.address.toLowerCase());
   // Key addresses are public, so a game could submit an existing key, and granting it again would replace its
   // permissions.
   const isTaken = accounts.some(({ keys }) => keys.some((each) => each.address === key && each.gameId !== gameId));
-  if (isTaken || gameId === 0n || [ZeroAddress, owner.address.toLowerCase()].includes(key))
+  if (isTaken || gameId === 0n || [ZeroAddress, owner.address.toLowerCase()].includes(key)) {
     throw new ServerError("FOREIGN_KEY");
+  }
   const signer = await owner.signer(network);
   if (terms.budget > 0n) await tryGift(server, network, owner.address);
   const account = new L2Account(api, await openedAccount(server, owner.address), signer);

@@ -104,9 +104,16 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
   await store.put("pending", JSON.stringify(next));
   const challenge = encodeBase64(sha256(toUtf8Bytes(next.verifier)));
   const query = new URLSearchParams({
-    ...{ ...client, response_type: "code", scope: "openid", state: next.state, acr_values: ACR.key },
+    ...client,
+    response_type: "code",
+    scope: "openid",
+    state: next.state,
+    acr_values: ACR.key,
     code_challenge: challenge.replaceAll("+", "-").replaceAll("/", "_").replace("=", ""),
-    ...{ code_challenge_method: "S256", key: computeAddress(secret), budget: `${budget}`, ...(nonce && { nonce }) },
+    code_challenge_method: "S256",
+    key: computeAddress(secret),
+    budget: `${budget}`,
+    ...(nonce && { nonce }),
   });
   window.location.assign(`${server.origin}${PORTAL_PATH}?${query}`);
   return undefined;
@@ -117,11 +124,13 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
  * does not need to be verified here.
  */
 async function redeem(server: Server, client: object, response: URLSearchParams, verifier: string) {
-  const [issuer, code] = [server.origin + IDENTITY_PATH, response.get("code")];
+  const issuer = server.origin + IDENTITY_PATH;
+  const code = response.get("code");
   if (response.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
   try {
-    if (code === null || response.get("iss") !== issuer)
+    if (code === null || response.get("iss") !== issuer) {
       throw new Error(response.get("error_description") ?? "the login response has no authorization code");
+    }
     const form = new URLSearchParams({ ...client, grant_type: "authorization_code", code, code_verifier: verifier });
     const { status, text } = await request(server.fetcher, `${issuer}/token`, "POST", form);
     if (status !== 200) throw new Error(text);

@@ -141,8 +141,9 @@ export async function enter(
   keys: KeyStore,
   stake: bigint,
 ): Promise<PlayerAccount> {
-  if (network.isTestnet && stake > 0n && (await richestBalance(apiOf(server), owner.address)) < stake)
+  if (network.isTestnet && stake > 0n && (await richestBalance(apiOf(server), owner.address)) < stake) {
     await tryGift(server, network, owner.address);
+  }
   const known = await returning(server, network, owner.address, keys, { stake });
   if (known !== undefined && known.budget >= stake) return known;
   const signer = await owner.signer(network);
@@ -207,13 +208,16 @@ export async function returning(
       ? (accounts.find((each) => keyIn(each, signer) !== undefined && nativeBalanceIn(each) >= stake) ?? accounts[0])
       : accounts.find(({ index }) => index === account);
   if (chosen === undefined) return undefined;
-  const [key, balance] = [keyIn(chosen, signer), balanceIn(chosen)];
+  const key = keyIn(chosen, signer);
+  const balance = balanceIn(chosen);
   if (key === undefined || balance === undefined) return undefined;
   const budget = key.expiry < chainSeconds(network) + DAY_SECONDS ? -1n : key.budget;
-  const [known, name] = [clients.get(keys) ?? new Map<string, L2Account>(), `${chosen.index} ${key.address}`];
+  const known = clients.get(keys) ?? new Map<string, L2Account>();
+  const name = `${chosen.index} ${key.address}`;
   const client = known.get(name) ?? new L2Account(api, chosen.index, signer, chosen);
   clients.set(keys, known.set(name, client));
-  const [{ signText }, venue] = [signer, venueOf(network)];
+  const { signText } = signer;
+  const venue = venueOf(network);
   return { address: owner, api, account: client, balance: balance.index, key: key.address, budget, venue, signText };
 }
 
@@ -289,8 +293,12 @@ async function grant(
     slots.every((key) => ![ZeroAddress, signer.address.toLowerCase()].includes(key.address));
   const [oldest] = slots.map(({ expiry }, i) => ({ expiry, slot: i + 1 })).sort((a, b) => Number(a.expiry - b.expiry));
   await account.grantKey({
-    ...{ key: signer.address, expiry: await after(server, KEY_DAYS * DAY_SECONDS) },
-    ...{ scope: SCOPE.Games, gameId: 0n, asset: ASSET, budget },
+    key: signer.address,
+    expiry: await after(server, KEY_DAYS * DAY_SECONDS),
+    scope: SCOPE.Games,
+    gameId: 0n,
+    asset: ASSET,
+    budget,
     ...(isFull && oldest !== undefined && { slot: oldest.slot }),
   });
   const entered = await returning(server, network, address, keys, { account: account.index });

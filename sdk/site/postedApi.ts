@@ -61,7 +61,8 @@ export class PostedApi extends SequencerApi {
   }
 
   override async accountsOf(address: string): Promise<readonly L2Holder[]> {
-    const [owner, rows] = [address.toLowerCase(), [] as IndexedLeaf[]];
+    const owner = address.toLowerCase();
+    const rows = [] as IndexedLeaf[];
     for (let [count, before] = [0, "" as string | undefined]; count < PAGES && before !== undefined; count++) {
       const page: Page<IndexedLeaf> = await ask(this.server, `/api/addresses/${owner}/leaves?limit=100${before}`);
       rows.push(...page.rows);
@@ -104,15 +105,23 @@ export class PostedApi extends SequencerApi {
    */
   private async sessionOf(index: number, session: LeafOf<"Session">): Promise<L2Session> {
     const players = session.seats.map(async ({ balance, key: bytes, nonce }, player) => {
-      const [{ account }, key] = [await this.leafOf("Balance", balance), hexlify(bytes)];
+      const { account } = await this.leafOf("Balance", balance);
+      const key = hexlify(bytes);
       const { owner, keys } = await this.leafOf("Account", account);
       const slot = keys.findIndex(({ address, expiry }) => expiry !== 0n && hexlify(address) === key) + 1;
       return { player, balance, account, owner: hexlify(owner), key, slot, nonce };
     });
     const [game, seated] = await Promise.all([this.leafOf("Game", session.game), Promise.all(players)]);
     return {
-      ...{ ...session, index, phase: "running", seats: session.players, players: seated, guests: [], items: [] },
-      ...{ state: hexlify(session.state), game: { ...game, index: session.game, rules: hexlify(game.rules) } },
+      ...session,
+      index,
+      phase: "running",
+      seats: session.players,
+      players: seated,
+      guests: [],
+      items: [],
+      state: hexlify(session.state),
+      game: { ...game, index: session.game, rules: hexlify(game.rules) },
     };
   }
 

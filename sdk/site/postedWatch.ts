@@ -109,8 +109,9 @@ export class PostedWatch {
   async contradicts(found: L2Session | undefined, hasEnded: boolean, seat: number | undefined): Promise<boolean> {
     const { table, history } = this;
     const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
-    if (found !== undefined && !history.get(progress)?.includes(found.state))
+    if (found !== undefined && !history.get(progress)?.includes(found.state)) {
       history.set(progress, [...(history.get(progress) ?? []), found.state]);
+    }
     if (table === undefined) return false;
     if (found === undefined && !hasEnded) return true;
     const turn = await this.rules.turn(getBytes(table.state)).catch(() => undefined);

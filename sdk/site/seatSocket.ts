@@ -138,8 +138,9 @@ export class SeatSocket {
     this.asked.get(message.id)?.resolve(message);
     this.asked.delete(message.id);
     const now = Date.now();
-    if (this.waitingSince !== undefined)
+    if (this.waitingSince !== undefined) {
       this.silenceMs = Math.min(Math.max(2 * (now - this.waitingSince), SILENCE_MS.min), SILENCE_MS.max);
+    }
     this.heardAt = now;
     this.waitingSince = this.asked.size > 0 ? now : undefined;
     this.setSilent(this.unansweredMs() >= SILENCE_MS.max);

@@ -11,7 +11,8 @@ const bytesOf = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) 
  */
 export async function solveChallenge({ parameters }: TokenChallenge): Promise<TokenSolution> {
   const { nonce, salt, cost, keyPrefix } = parameters;
-  const [password, until] = [bytesOf(`${nonce}00000000`), Date.now() + 1_000 * CHALLENGE_SECONDS];
+  const password = bytesOf(`${nonce}00000000`);
+  const until = Date.now() + 1_000 * CHALLENGE_SECONDS;
   const algorithm = { name: "PBKDF2", hash: "SHA-256", salt: bytesOf(salt), iterations: cost };
   for (let counter = 0; cost <= MAX_COST && Date.now() < until; counter++) {
     new DataView(password.buffer).setUint32(password.length - 4, counter);

@@ -34,7 +34,8 @@ const SETTLE_MS = 5_000;
 /** In this many last seconds of a turn, a request that gets no prompt response is repeated over HTTP. */
 const URGENT_SECONDS = 15;
 /** The longest pause after a failure for a seated player, and for a spectator, in milliseconds. */
-const [RETRY_MS, MAX_PAUSE_MS] = [1_000, 8_000];
+const RETRY_MS = 1_000;
+const MAX_PAUSE_MS = 8_000;
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "WRONG_TIME", ...TEMPORARY_REJECTIONS];
 
@@ -148,8 +149,15 @@ export interface TableOptions {
 export class Table {
   /** The current view, which is the one last passed to `onView`. */
   view: TableView = {
-    ...{ phase: "waiting", due: [], canResign: false, isPaid: false, isElsewhere: false, isSending: false },
-    ...{ differs: false, awaitsCertificate: false, isProvisional: false },
+    phase: "waiting",
+    due: [],
+    canResign: false,
+    isPaid: false,
+    isElsewhere: false,
+    isSending: false,
+    differs: false,
+    awaitsCertificate: false,
+    isProvisional: false,
   };
   /**
    * Set this to true while a push connection calls `poll` and `compare` for every change that the table `needs`. The
@@ -259,8 +267,9 @@ export class Table {
       try {
         again = await this.step();
         [failures, this.isForceWanted] = [0, false];
-        if ((this.view.unavailableSince ?? this.view.delay ?? this.view.rejection) !== undefined)
+        if ((this.view.unavailableSince ?? this.view.delay ?? this.view.rejection) !== undefined) {
           this.show({ unavailableSince: undefined, delay: undefined, rejection: undefined });
+        }
       } catch (error) {
         if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
@@ -446,7 +455,8 @@ export class Table {
 
   /** Updates the view from the posted table if the sequencer contradicts it or has reported less progress. */
   private async goByPosted(): Promise<void> {
-    const [{ table }, { differs, session }] = [this.posted, this.view];
+    const { table } = this.posted;
+    const { differs, session } = this.view;
     if (table === undefined || (!differs && session && table.progress <= progressOf(session.players))) return;
     const whole = await table.whole().catch(() => undefined);
     if (whole !== undefined) await this.take(whole);
@@ -468,8 +478,9 @@ export class Table {
         () => true,
         () => false,
       ))
-    )
+    ) {
       return "NOT_STORED";
+    }
     this.saved = saved;
     await this.describe(session);
     this.indexer?.interrupt();
@@ -487,20 +498,27 @@ export class Table {
   private async describe(session: L2Session): Promise<void> {
     const { player, rules } = this.options;
     const own = session.players.find(({ account }) => account === player?.account.index);
-    const [seat, isElsewhere] = [own?.player, own !== undefined && player !== undefined && !playsAt(player, own)];
-    if (session.phase === "waiting")
+    const seat = own?.player;
+    const isElsewhere = own !== undefined && player !== undefined && !playsAt(player, own);
+    if (session.phase === "waiting") {
       return this.show({ phase: "waiting", session, seat, isElsewhere, position: undefined, isPaid: false });
+    }
     const nonce = Number(own?.nonce);
     const open = isElsewhere ? undefined : this.saved.find((each) => each.nonce === nonce && !each.isReplaced);
     const next = open && (await this.after(session, seat as number, open.move));
     this.pending = next === undefined ? undefined : open;
     if (next === undefined) [this.signed, this.heldSince] = [undefined, undefined];
     const note = this.pending?.note ?? noteAfter(this.saved, nonce, session.state);
-    const [{ seats }, state] = [session, next ?? session.state];
-    const [shares, turn] = [await sharesOf(rules, session.state, seats), await rules.turn(getBytes(session.state))];
+    const { seats } = session;
+    const state = next ?? session.state;
+    const shares = await sharesOf(rules, session.state, seats);
+    const turn = await rules.turn(getBytes(session.state));
     const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;
     this.show({
-      ...{ phase: shares === null ? "playing" : "over", session, seat, isElsewhere },
+      phase: shares === null ? "playing" : "over",
+      session,
+      seat,
+      isElsewhere,
       isPaid: shares !== null && this.view.isPaid,
       position: { seat: seat ?? null, seats, state, note, ...(own && { nonce }), shares, canPlay },
       due:
@@ -531,7 +549,9 @@ export class Table {
    * is no pending move, or if it would reveal a secret too early.
    */
   private async sign(): Promise<Table["signed"]> {
-    const [pending, { session, seat }, { player }] = [this.pending, this.view, this.options];
+    const pending = this.pending;
+    const { session, seat } = this.view;
+    const { player } = this.options;
     if (pending === undefined || session === undefined || seat === undefined || player === undefined) return undefined;
     if (this.signed?.for === pending) return this.signed;
     const awaitsCertificate = pending.reveals === true && !(await this.mayReveal(session, seat, pending.move));

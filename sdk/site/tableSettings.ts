@@ -56,7 +56,11 @@ export function tablesOffered(
   ] as const;
   return [[0n, MIN_MOVE_SECONDS] as const, ...staked.filter(([stake]) => isListed && stake > 0n)]
     .map(([stake, moveSeconds]) => ({
-      ...{ gameId: id, stake: `${stake}`, seats, moveSeconds, allowsItems: manifest.items.length > 0 },
+      gameId: id,
+      stake: `${stake}`,
+      seats,
+      moveSeconds,
+      allowsItems: manifest.items.length > 0,
       lifeSeconds: Math.max(size?.moves ?? Infinity, MIN_MOVES_IN_LIFE) * moveSeconds,
     }))
     .filter(({ lifeSeconds }) => lifeSeconds <= MAX_LIFE_SECONDS);

@@ -44,7 +44,8 @@ export class COSStakingClient extends StakePoolClient {
    * @param deployment The home chain's deployment, which must have `COSStaking` and `COSToken`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
-    const [{ address }, errors] = [deployment.contract("COSStaking"), stakingErrors(COS_STAKING)];
+    const { address } = deployment.contract("COSStaking");
+    const errors = stakingErrors(COS_STAKING);
     super(address, reader, errors);
     this.contract = new BoundContract(address, COS_STAKING, reader, errors);
     this.cos = deployment.contract("COSToken").address;

@@ -87,7 +87,8 @@ export class DelegationClient {
    * @param deployment The home chain's deployment, which must have `Delegation`, `ValidatorRegistry` and `COSToken`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
-    const [registry, errors] = [deployment.contract("ValidatorRegistry").address, stakingErrors(DELEGATION)];
+    const registry = deployment.contract("ValidatorRegistry").address;
+    const errors = stakingErrors(DELEGATION);
     this.address = deployment.contract("Delegation").address;
     this.contract = new BoundContract(this.address, DELEGATION, reader, errors);
     this.registry = new BoundContract(registry, VALIDATOR_REGISTRY, reader, errors);
@@ -167,7 +168,8 @@ export class DelegationClient {
    *   exceeds the delegation.
    */
   async prepareUndelegate(held: Delegation, amount = held.bond): Promise<PreparedCall & { readonly amount: bigint }> {
-    let [shares, worth] = [held.shares, held.bond];
+    let shares = held.shares;
+    let worth = held.bond;
     if (shares > 0n && amount !== held.bond) {
       const { index } = await this.contract.read("poolOf", [held.validator]);
       if (index === 0n) throw this.contract.revert("PoolFullySlashed", [held.validator]);

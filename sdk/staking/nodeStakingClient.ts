@@ -51,14 +51,16 @@ export class NodeStakingClient extends StakePoolClient {
    * @param deployment The home chain's deployment, which must have `NodeStaking`.
    */
   constructor(reader: ChainReader, deployment: ContractAddresses) {
-    const [{ address }, errors] = [deployment.contract("NodeStaking"), stakingErrors(NODE_STAKING)];
+    const { address } = deployment.contract("NodeStaking");
+    const errors = stakingErrors(NODE_STAKING);
     super(address, reader, errors);
     this.contract = new BoundContract(address, NODE_STAKING, reader, errors);
   }
 
   /** Reads the price and availability of a kind of node. */
   async terms(kind: NodeKind): Promise<NodeTerms> {
-    const [index, isCore] = [NODE_KINDS.indexOf(kind), kind === "core"];
+    const index = NODE_KINDS.indexOf(kind);
+    const isCore = kind === "core";
     const [price, weight, cap, coreOpensAt, taken, reserved, isOpen] = await Promise.all([
       this.contract.constant("priceOf", [index]),
       this.contract.constant("weightOf", [index]),

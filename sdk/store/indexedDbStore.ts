@@ -90,8 +90,9 @@ export class IndexedDbStore implements StateStore {
    */
   async load(channelId: string): Promise<string | undefined> {
     const found = await resultOf(this.database.transaction(RECORDS, "readonly").objectStore(RECORDS).get(channelId));
-    if (found !== undefined && typeof found !== "string")
+    if (found !== undefined && typeof found !== "string") {
       throw new SdkError("STORE_CORRUPT", { context: { channelId } });
+    }
     return found;
   }
 

@@ -62,7 +62,8 @@ export class BotGame {
     const seats = running.players.flatMap(({ owner, account: index }) => {
       const bot = bots.get(owner);
       if (bot === undefined) return [];
-      const [changes, ended] = [new Notifier(), new AbortController()];
+      const changes = new Notifier();
+      const ended = new AbortController();
       const player = { account: new L2Account(api, index, keySigner(bot.key, venue)), key: owner };
       const table = new Table({ ...game, api, player, session: this.session, store, onView: () => changes.notify() });
       table.isTold = true;

@@ -62,7 +62,8 @@ export class BotHost {
     this.feed = new SequencerFeed(sequencer, this.topics, (topics, pushed) => this.poll(topics, pushed));
     this.tokens = new Tokens(loadTokenSecret(tokenSecretFile));
     this.games = new LRUCache({
-      ...{ ...GAME_CACHE, ignoreFetchAbort: true },
+      ...GAME_CACHE,
+      ignoreFetchAbort: true,
       async fetchMethod(id, _stale, { context }) {
         const game = await ask<GameWithRules>({ origin: web, fetcher: fetchFor(context) }, `/games/${id}`);
         return hasBots(game) ? { ...game, rules: await rulesOfCode(game.code, game.callGas) } : game;
@@ -114,8 +115,9 @@ export class BotHost {
     const { stake, guests, players, seats, startBy, game: listing } = session;
     if (stake !== 0n) throw notForBots("Bots play only at free tables.");
     const isAllBots = new Set(guests.filter((guest) => bots.has(guest))).size === seats - 1;
-    if (!isAllBots || bots.has(players[0]?.owner ?? ""))
+    if (!isAllBots || bots.has(players[0]?.owner ?? "")) {
       throw notForBots("The table must be waiting for players, and invite a different bot to each of the other seats.");
+    }
     const game = await this.games.forceFetch(Number(listing.gameId), { context: client }).catch((error: unknown) => {
       if (error instanceof ServerError && ["UNKNOWN", "SAMPLES_ONLY"].includes(error.code)) return undefined;
       throw error;
@@ -123,8 +125,9 @@ export class BotHost {
     if (game?.rules === undefined) throw notForBots("This site's bots do not play this game.");
     const [free] = tablesOffered(game, seats, { max: 0n, fast: 0n });
     // The start deadline does not matter here, because the bots either join at once or give up.
-    if (free === undefined || !waitsOn(session, free, startBy))
+    if (free === undefined || !waitsOn(session, free, startBy)) {
       throw notForBots("The table must have the settings of this site's free tables.");
+    }
     return BigInt((seats - 1) * (game.path === `${game.id}` ? SEARCH_WEIGHT : 1));
   }
 
@@ -132,20 +135,22 @@ export class BotHost {
     const known = this.running.get(row.opening);
     if (known !== undefined) return known;
     const { config, bots, tables, clock, log } = this.deps;
-    const [stop, topic] = [new AbortController(), `table:${row.leaf}`];
+    const stop = new AbortController();
+    const topic = `table:${row.leaf}`;
     const deps = { api: this.apiFor(row), bots, venue: config.venue, clock, openAccount: this.openAccount };
     const game = new BotGame(deps, { index: Number(row.leaf), opening: BigInt(row.opening) });
     const seated = game.seat(stop.signal);
     const play = async (): Promise<void> => {
       const session = await seated;
       const hosted = session && (await this.games.forceFetch(Number(session.game.gameId), { context: this.as(row) }));
-      if (session !== undefined && hosted?.rules !== undefined)
+      if (session !== undefined && hosted?.rules !== undefined) {
         await game.play(
           session,
           { path: hosted.path, rules: hosted.rules },
           await tables.storeOf(row.opening),
           stop.signal,
         );
+      }
       if (!stop.signal.aborted) await tables.remove(row.opening);
     };
     // A table that fails keeps its lease, so the next `claim` starts it again.

@@ -92,13 +92,15 @@ export class BotTables {
     return this.admissions.runExclusive(async (): Promise<BotTable | undefined> => {
       const all = await this.db.selectFrom("bot_tables").select(["opening", "weight", "client", "address"]).execute();
       if (all.some(({ opening }) => opening === table.opening)) return undefined;
-      if (all.filter(({ client }) => client === table.client).length >= TABLES_PER_CLIENT)
+      if (all.filter(({ client }) => client === table.client).length >= TABLES_PER_CLIENT) {
         throw new HttpError(429, "TOO_MANY_BOT_GAMES", "Finish one of your games against bots first.");
+      }
       const seatsOf = (tables: typeof all): number =>
         Number(tables.reduce((sum, { weight }) => sum + weight, table.weight));
       const neighbors = all.filter(({ address }) => address === table.address);
-      if (seatsOf(all) > this.maxSeats || seatsOf(neighbors) > ADDRESS_SHARE * this.maxSeats)
+      if (seatsOf(all) > this.maxSeats || seatsOf(neighbors) > ADDRESS_SHARE * this.maxSeats) {
         throw new HttpError(503, "BOTS_BUSY", "All bots are busy. Try again in a minute.");
+      }
       return this.db
         .insertInto("bot_tables")
         .values({ ...table, ...this.lease(), ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved: "{}" })

@@ -39,7 +39,8 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   const rate = new ClientRateLimit(RATE, clock);
   app.get("/health", async () => ({ alive: true }));
   app.post(BOTS_PATH, async (request) => {
-    const [{ session }, client] = [parseRequest(body, request.body), clientOf(request)];
+    const { session } = parseRequest(body, request.body);
+    const client = clientOf(request);
     if (!rate.allows(client)) throw rateLimited();
     await host.request(session, client).catch((error: unknown) => {
       throw error instanceof SdkError || error instanceof ServerError ? botsUnavailable() : error;

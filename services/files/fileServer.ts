@@ -22,7 +22,8 @@ import type { Bucket } from "./store/bucket";
 import { FileStore } from "./store/fileStore";
 import { Torrents } from "./torrent/torrents";
 
-const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
+const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
 /**
  * The delay between two reloads of the catalog's lists from the indexer, in milliseconds. Each pair has a minimum delay
  * and a delay per page of the lists, of which the larger result applies. `idle` is the normal case, and `hinted`
@@ -244,7 +245,8 @@ export class FileServer {
   }
 
   private pauseMs(kind: keyof typeof PAUSE_MS): number {
-    const [{ parcels, creations, listings }, [min, ofPage]] = [this.catalog, PAUSE_MS[kind]];
+    const { parcels, creations, listings } = this.catalog;
+    const [min, ofPage] = PAUSE_MS[kind];
     const rows = [...listings.values()].reduce((sum, { size }) => sum + size, parcels.size + creations.size);
     return Math.max(min, (ofPage * rows) / PAGE_ROWS);
   }
@@ -273,12 +275,13 @@ export class FileServer {
   }
 
   private storedGrid({ x, y, radius }: Square): readonly GridParcel[] {
-    if (!this.catalog.isKnown)
+    if (!this.catalog.isKnown) {
       throw new HttpError(
         503,
         "INDEXER_UNAVAILABLE",
         "This file server has not connected to its indexer yet. Try again later.",
       );
+    }
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
     const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
     return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");

@@ -34,7 +34,8 @@ const whole = (min: number, max: number) =>
     .regex(/^-?\d{1,10}$/, "expected a whole number")
     .transform(Number)
     .pipe(z.number().min(min).max(max));
-const [gameId, coordinate] = [whole(0, 2 ** 32), whole(-EDGE, EDGE)];
+const gameId = whole(0, 2 ** 32);
+const coordinate = whole(-EDGE, EDGE);
 const namer = z
   .strictObject({
     game: gameId,
@@ -92,14 +93,16 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
     return parcels;
   });
   app.put("/files/:cid", async (request) => {
-    const [{ cid }, given] = [parseRequest(named, request.params), parseRequest(namer, request.query)];
+    const { cid } = parseRequest(named, request.params);
+    const given = parseRequest(namer, request.query);
     const size = Number(request.headers["content-length"]);
-    if (!(size > 0 && size <= MAX_FILE_BYTES))
+    if (!(size > 0 && size <= MAX_FILE_BYTES)) {
       throw new HttpError(
         size > 0 ? 413 : 400,
         "BAD_REQUEST",
         "The content-length header is required and must be between 1 byte and 64 MiB.",
       );
+    }
     const accept = await fileServer.admit(
       { cid, size },
       Object.keys(given).length === 0 ? undefined : (given as NamedBy),
@@ -114,7 +117,8 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
 }
 
 async function bodyOf(request: IncomingMessage, size: number): Promise<Buffer> {
-  const [bytes, timer] = [Buffer.alloc(size), setTimeout(() => request.destroy(), uploadMs(size))];
+  const bytes = Buffer.alloc(size);
+  const timer = setTimeout(() => request.destroy(), uploadMs(size));
   let length = 0;
   try {
     for await (const chunk of request as AsyncIterable<Buffer>) length += chunk.copy(bytes, length);
@@ -154,7 +158,8 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
     return reply.send(content);
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
-    const [{ cid }, { format = "raw" }] = [request.params, request.query];
+    const { cid } = request.params;
+    const { format = "raw" } = request.query;
     if (format !== "raw") throw new HttpError(400, "BAD_REQUEST", "format: this gateway supports only the raw format");
     bans.require(cid);
     const size = CID.test(cid) ? await store.sizeOf(cid) : undefined;
@@ -168,7 +173,8 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
 function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, settings }: FileServer): void {
   const torrentOf = async (request: FastifyRequest, cid: string): Promise<Torrent | undefined> => {
     bans.require(cid);
-    const [wasComputed, torrent] = [torrents.isComputed(cid), await torrents.of(cid)];
+    const wasComputed = torrents.isComputed(cid);
+    const torrent = await torrents.of(cid);
     // Charge a tenth of the size, because hashing a file is cheaper than sending it.
     if (!wasComputed) allowance.charge(clientOf(request), (torrent?.size ?? 0) / 10);
     return torrent;
@@ -187,7 +193,8 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   app.get("/files/:cid/servers", async (request): Promise<FileAvailability> => {
     const { cid } = parseRequest(named, request.params);
     allowance.require(clientOf(request), EXPENSIVE_REQUEST_COST);
-    const [torrent, serving] = [await torrentOf(request, cid), await peers.serving(cid)];
+    const torrent = await torrentOf(request, cid);
+    const serving = await peers.serving(cid);
     const magnet = torrent && magnetLink(torrent, [originOf(request), ...serving]);
     return { isHere: torrent !== undefined, peers: serving, magnet };
   });

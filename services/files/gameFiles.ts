@@ -71,8 +71,9 @@ export class GameFiles {
    */
   async game(id: number): Promise<GameWithRules> {
     const game = await this.hosted(id);
-    if (game === undefined)
+    if (game === undefined) {
       throw notFound("UNKNOWN", `Game ${id} has no files on this server. Publish the game first.`);
+    }
     const listedBoard = game.isListed ? undefined : (await this.whole(this.config.listed[id]))?.board.cid;
     const rules = await joinRead(this.rules.forceFetch(id), () => this.registry.rulesOf(id));
     return { ...game, ...rules, listedBoard };
@@ -100,7 +101,8 @@ export class GameFiles {
     const remedy =
       `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
       "its files.";
-    const [want, manifest] = [wantOf(await this.wantsOf(id, named), file, remedy), await this.manifest(named)];
+    const want = wantOf(await this.wantsOf(id, named), file, remedy);
+    const manifest = await this.manifest(named);
     if (this.arriving.get(id) !== named) {
       this.arriving.set(id, named);
       this.changed();
@@ -108,10 +110,12 @@ export class GameFiles {
     return {
       want,
       check(bytes) {
-        if (file.cid === named && parse(bytes) === undefined)
+        if (file.cid === named && parse(bytes) === undefined) {
           throw wrongBytes("The file is not a valid game manifest. Create one with cos-gamenet publish.");
-        if (manifest && picturesOf(manifest).some(({ cid }) => cid === file.cid) && !isPicture(bytes))
+        }
+        if (manifest && picturesOf(manifest).some(({ cid }) => cid === file.cid) && !isPicture(bytes)) {
           throw wrongBytes("Images must be PNG or WebP files.");
+        }
       },
       stored: async () => {
         const current = await this.current(id);
@@ -166,7 +170,8 @@ export class GameFiles {
     const named = manifestCidIn(await this.cachedUri(id));
     // Running tables need the game even if the registry cannot be read or its manifest is not stored here.
     for (const cid of named === undefined ? known : [named, ...known]) {
-      const [manifest, isListed] = [await this.whole(cid), cid === named && this.isListed(id, cid)];
+      const manifest = await this.whole(cid);
+      const isListed = cid === named && this.isListed(id, cid);
       if (manifest !== undefined) return { id, path: `${id}`, cid, manifest, isListed };
     }
     return undefined;

@@ -31,7 +31,8 @@ export interface FilesSources {
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
   const indexer = sources.indexer === undefined ? WITHOUT_WORLD : indexerAt(sources.indexer, config.owner);
   // The caches between a route and the chain know nothing of clients, so the client is kept in the async context.
-  const [rpc, clients] = [VisitorRpc.of("files", sources.visitorRpc, clock), new AsyncLocalStorage<Client>()];
+  const rpc = VisitorRpc.of("files", sources.visitorRpc, clock);
+  const clients = new AsyncLocalStorage<Client>();
   const request: Endpoint["request"] = (...call) => rpc.request(clients.getStore(), ...call);
   const chain = chainAt({ request, addressOf: sources.addressOf }, log);
   const fileServer = await FileServer.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });

@@ -11,7 +11,10 @@ export const identitySettings = z.strictObject({
     .optional(),
   apple: z
     .strictObject({
-      ...{ clientId: text, teamId: text, keyId: text, secretFile: text },
+      clientId: text,
+      teamId: text,
+      keyId: text,
+      secretFile: text,
       issuer: secureUrl.default("https://appleid.apple.com"),
     })
     .optional(),

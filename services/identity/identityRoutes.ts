@@ -105,7 +105,8 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
       const given = await (
         await issuerOf(request)
       ).provider.call(clientOf(request), {
-        ...{ method, url: path === DISCOVERY ? path : url },
+        method,
+        url: path === DISCOVERY ? path : url,
         headers: { ...(type && { "content-type": type }), ...(authorization && { authorization }) },
         ...(typeof request.body === "string" && { payload: request.body }),
       });

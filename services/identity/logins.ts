@@ -77,8 +77,9 @@ export class Logins {
    */
   async byKey(visitor: Client, query: string, proof: Proof): Promise<string> {
     const address = this.signerOf(proof, query);
-    if (!(await this.deps.records.put("UsedNonce", proof.nonce, {}, { seconds: 2 * PROOF_SECONDS, isNew: true })))
+    if (!(await this.deps.records.put("UsedNonce", proof.nonce, {}, { seconds: 2 * PROOF_SECONDS, isNew: true }))) {
       throw badProof();
+    }
     return this.logIn(visitor, query, address);
   }
 
@@ -90,15 +91,17 @@ export class Logins {
    */
   async byProvider(visitor: Client, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
-    if (demandsKey(query))
+    if (demandsKey(query)) {
       throw new HttpError(400, "KEY_NEEDED", "This game requires you to sign in with the account's key.");
+    }
     const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(response)));
-    if (binding === undefined)
+    if (binding === undefined) {
       throw new HttpError(
         400,
         "NOT_BOUND",
         "This login is not linked to an account. Link it on the account page first.",
       );
+    }
     await records.renew("Binding", binding.id, BINDING_SECONDS);
     return this.logIn(visitor, query, binding.owner, response.provider);
   }
@@ -109,7 +112,8 @@ export class Logins {
    * @throws `BAD_PROOF` if the signature is invalid or expired.
    */
   async account(visitor: Client, proof: Proof, { end, bind, unbind }: AccountChange): Promise<AccountLogins> {
-    const [owner, { records }] = [this.signerOf(proof), this.deps];
+    const owner = this.signerOf(proof);
+    const { records } = this.deps;
     const grants = () => records.find<{ readonly clientId: string; readonly iat: number }>("Grant", "owner", owner);
     const bindings = () => records.find<Binding>("Binding", "owner", owner);
     for (const { id, payload } of (await grants()).filter((grant) => grant.id === end)) {
@@ -121,11 +125,13 @@ export class Logins {
       await this.note(visitor, owner, { event: "unbound", provider: unbind });
     }
     if (bind !== undefined) {
-      const [subject, { provider }] = [this.mac(await this.deps.upstreams.finish(bind)), bind];
+      const subject = this.mac(await this.deps.upstreams.finish(bind));
+      const { provider } = bind;
       const hasOne = (await bindings()).some(({ payload }) => payload.provider === provider);
       const terms = { seconds: BINDING_SECONDS, owner, isNew: true };
-      if (hasOne || !(await records.put("Binding", subject, { provider }, terms)))
+      if (hasOne || !(await records.put("Binding", subject, { provider }, terms))) {
         throw new HttpError(409, "ALREADY_BOUND", "One of the two accounts is already linked. Unlink it first.");
+      }
       await this.note(visitor, owner, { event: "bound", provider });
     }
     return {
@@ -141,7 +147,8 @@ export class Logins {
     if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login failed. Try again.");
     if (new URL(redirect).searchParams.has("code")) {
       const asked = new URLSearchParams(query);
-      const [game, origin] = [Number(asked.get("client_id")), recipientOf(`${asked.get("redirect_uri")}`)];
+      const game = Number(asked.get("client_id"));
+      const origin = recipientOf(`${asked.get("redirect_uri")}`);
       await this.note(visitor, accountId, { event: "login", game, origin, provider });
     }
     return redirect;
@@ -151,8 +158,9 @@ export class Logins {
     const { records } = this.deps;
     const writer = this.mac(`writer ${subscriberOf(visitor.address)}`).slice(0, 8);
     await records.put("Log", randomUUID(), { at: this.seconds(), ...entry }, { seconds: LOG_SECONDS, owner, writer });
-    for (const { id } of (await records.find("Log", "owner", owner)).slice(MAX_ENTRIES))
+    for (const { id } of (await records.find("Log", "owner", owner)).slice(MAX_ENTRIES)) {
       await records.remove("Log", "id", id);
+    }
   }
 
   /**

@@ -56,7 +56,8 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
     return isRegisteredRedirect(this.redirectUris ?? [], uri);
   };
   provider.on("server_error", (_context, error) => deps.log.error({ error }, "request failed"));
-  const [inner, handle] = [fastify(), provider.callback()];
+  const inner = fastify();
+  const handle = provider.callback();
   inner.addHook("onRequest", (request, reply) => void handle(request.raw, reply.hijack().raw));
   const { host, protocol } = new URL(origin);
   const own = { host, "x-forwarded-proto": protocol.slice(0, -1), accept: "application/json" };
@@ -101,16 +102,26 @@ function configurationOf(library: Library, deps: ProviderDeps): Configuration {
       authorization: PORTAL_PATH,
       ...Object.fromEntries(["token", "userinfo", "jwks"].map((name) => [name, `${IDENTITY_PATH}/${name}`])),
     },
-    ...{ responseTypes: ["code"], scopes: ["openid"], clientAuthMethods: ["none"], acrValues: Object.values(ACR) },
+    responseTypes: ["code"],
+    scopes: ["openid"],
+    clientAuthMethods: ["none"],
+    acrValues: Object.values(ACR),
     claims: { openid: ["sub", "acr"] },
     allowOmittingSingleRegisteredRedirectUri: false,
     features: {
-      ...{ devInteractions: off, dPoP: off, pushedAuthorizationRequests: off },
-      ...{ resourceIndicators: off, rpInitiatedLogout: off },
+      devInteractions: off,
+      dPoP: off,
+      pushedAuthorizationRequests: off,
+      resourceIndicators: off,
+      rpInitiatedLogout: off,
     },
     ttl: {
-      ...{ AccessToken: TOKEN_SECONDS, IdToken: TOKEN_SECONDS, Grant: TOKEN_SECONDS + CODE_SECONDS },
-      ...{ AuthorizationCode: CODE_SECONDS, Interaction: CODE_SECONDS, Session: CODE_SECONDS },
+      AccessToken: TOKEN_SECONDS,
+      IdToken: TOKEN_SECONDS,
+      Grant: TOKEN_SECONDS + CODE_SECONDS,
+      AuthorizationCode: CODE_SECONDS,
+      Interaction: CODE_SECONDS,
+      Session: CODE_SECONDS,
     },
     interactions: { url: (_context, { uid }) => INTERACTION + uid },
     findAccount: (_context, sub) => ({ accountId: sub, claims: () => ({ sub }) }),
@@ -126,8 +137,13 @@ function configurationOf(library: Library, deps: ProviderDeps): Configuration {
 function adapters({ Provider, errors }: Library, { records, redirectsOf }: ProviderDeps): (kind: string) => Adapter {
   const nothing = async (): Promise<undefined> => undefined;
   const none: Adapter = {
-    ...{ upsert: nothing, find: nothing, findByUid: nothing, findByUserCode: nothing },
-    ...{ consume: nothing, destroy: nothing, revokeByGrantId: nothing },
+    upsert: nothing,
+    find: nothing,
+    findByUid: nothing,
+    findByUserCode: nothing,
+    consume: nothing,
+    destroy: nothing,
+    revokeByGrantId: nothing,
   };
   const running = new LRUCache<string, AdapterPayload>({ max: 1_000 });
   const special: Readonly<Record<string, Partial<Adapter>>> = {

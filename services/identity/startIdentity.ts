@@ -58,7 +58,8 @@ export async function startIdentity(
     const sweeps = new RateLimit(SWEEPS_PER_SECOND, 1, clock);
     app.get("/health", async () => ({ alive: true }));
     addIdentityRoutes(app, {
-      ...{ upstreams, clock },
+      upstreams,
+      clock,
       issuerOf(request, beforeNew) {
         const origin = config.origin ?? originOf(request);
         if (!issuers.has(origin)) beforeNew();

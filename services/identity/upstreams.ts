@@ -51,8 +51,10 @@ export class Upstreams {
     return this.using(name, async (client, found) => {
       const pkce = { code_challenge: derived(flow), code_challenge_method: "S256" };
       const url = client.buildAuthorizationUrl(found, {
-        ...{ redirect_uri: this.config.origin + RETURN_PATH, scope: "openid" },
-        ...{ state: derived(`state ${flow}`), nonce: derived(`nonce ${flow}`) },
+        redirect_uri: this.config.origin + RETURN_PATH,
+        scope: "openid",
+        state: derived(`state ${flow}`),
+        nonce: derived(`nonce ${flow}`),
         ...(name === "apple" ? { response_mode: "form_post" } : pkce),
       });
       return { url: url.href, flow };
@@ -67,7 +69,8 @@ export class Upstreams {
     return this.using(provider, async (client, found) => {
       const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(response)}`);
       const tokens = await client.authorizationCodeGrant(found, back, {
-        ...{ expectedState: derived(`state ${flow}`), expectedNonce: derived(`nonce ${flow}`) },
+        expectedState: derived(`state ${flow}`),
+        expectedNonce: derived(`nonce ${flow}`),
         ...(provider !== "apple" && { pkceCodeVerifier: flow }),
       });
       const { iss, sub } = tokens.claims() as { readonly iss: string; readonly sub: string };
@@ -79,9 +82,11 @@ export class Upstreams {
     name: ProviderName,
     work: (client: typeof import("openid-client"), found: Configuration) => Promise<Value>,
   ): Promise<Value> {
-    const [settings, secret] = [this.config[name], this.secrets.get(name)];
-    if (settings === undefined || secret === undefined)
+    const settings = this.config[name];
+    const secret = this.secrets.get(name);
+    if (settings === undefined || secret === undefined) {
       throw new HttpError(400, "PROVIDER_REJECTED", `This site does not support login with ${name}.`);
+    }
     const client = await import("openid-client");
     try {
       const issuer = new URL(settings.issuer);
@@ -106,7 +111,8 @@ export class Upstreams {
 
   /** Apple's client secret is a short-lived JWT that the site signs with its key. */
   private appleSecrets(pem: string): () => string {
-    const [key, apple] = [createPrivateKey(pem), this.config.apple as NonNullable<Settings["apple"]>];
+    const key = createPrivateKey(pem);
+    const apple = this.config.apple as NonNullable<Settings["apple"]>;
     return () => {
       const iat = Math.floor(this.clock.now() / 1_000);
       const claims = {

@@ -73,8 +73,9 @@ export class Changes {
     }
     // In the order of the index, each of its pages is read and written once.
     this.rows.terms.sort(([a], [b]) => (a < b ? -1 : Number(a > b)));
-    for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[])
+    for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[]) {
       await store.insert(table, this.rows[table]);
+    }
     for (const [text, parameters] of this.statements) await store.query(text, parameters);
   }
 }

@@ -31,7 +31,15 @@ export function indexerChainOf(
   const { chainId, contracts, external, lockboxes } = chain.deploymentFile;
   const isVoted = votes !== undefined || isBsc(chain.chainId);
   return {
-    ...{ name, position, chainId, contracts, endpoints, quorum, finality, logRange, requestTimeoutMs },
+    name,
+    position,
+    chainId,
+    contracts,
+    endpoints,
+    quorum,
+    finality,
+    logRange,
+    requestTimeoutMs,
     finalWithinSeconds,
     external,
     visitorUrls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],

@@ -61,12 +61,14 @@ export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock
     if (config.follow && home !== undefined) {
       const state = new HomeState(home, store);
       parts.push(loop("failed to read validators", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
-      for (const { failure, step } of APPS.flatMap((each) => (isDeployed(each, config) ? (each.loops ?? []) : [])))
+      for (const { failure, step } of APPS.flatMap((each) => (isDeployed(each, config) ? (each.loops ?? []) : []))) {
         parts.push(loop(failure, pollMs, (signal) => step(home, { store, clock, log }, signal)));
+      }
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);
-    const [crypto, abis] = [await createLedgerCrypto(), Object.values(CONTRACTS).map(({ abi }) => abi)];
+    const crypto = await createLedgerCrypto();
+    const abis = Object.values(CONTRACTS).map(({ abi }) => abi);
     const app = buildIndexerApi({ config, store, chains, home, clock, seen, crypto, abis }, log);
     closables.unshift({ name: "api", close: () => app.close() });
     const address = await listen(app, config, "indexer.port");

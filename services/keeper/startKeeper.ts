@@ -84,15 +84,22 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const store = await Store.open({ sqlite });
   closables.unshift({ name: "store", close: () => store.close() });
   const nonces = new SimpleTxManager({
-    ...{ chainId: chain.chainId, endpoints: chain.endpoints, timeoutMs: chain.requestTimeoutMs, pollMs: chain.pollMs },
-    ...{ signer, store: store.transactions, clock },
+    chainId: chain.chainId,
+    endpoints: chain.endpoints,
+    timeoutMs: chain.requestTimeoutMs,
+    pollMs: chain.pollMs,
+    signer,
+    store: store.transactions,
+    clock,
     fees: { minGasPrice: chain.minGasPrice, maxGasPrice: chain.maxGasPrice },
     observe: (event) => "alert" in event && log.error(event, "transaction needs the operator"),
   });
   // One transaction at a time, so that each change of the balance has one cause.
   const queue = new FairQueue();
   const txManager = {
-    ...{ address: nonces.address, recover: nonces.recover.bind(nonces), prices: nonces.prices.bind(nonces) },
+    address: nonces.address,
+    recover: nonces.recover.bind(nonces),
+    prices: nonces.prices.bind(nonces),
     submit: (call: TransactionCall, signal: AbortSignal) => queue.run("", () => nonces.submit(call, signal)),
   };
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {

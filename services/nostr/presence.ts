@@ -4,7 +4,8 @@ import { SIGHT, type Card, type Pose } from "../../protocol/nostr/nostr";
  * Layout of a rank, the integer by which visitors are sorted by distance. The low `INDEX_BITS` bits hold a visitor's
  * index, and the bits above hold the squared distance in units of 1/256 square meter.
  */
-const [INDEX_BITS, STEPS] = [12, 256];
+const INDEX_BITS = 12;
+const STEPS = 256;
 
 /** The avatar of one connection in the world, with its position and what its client has already been sent. */
 export class Figure {

@@ -42,8 +42,11 @@ const OWED = { replies: 64, keys: 1_000 } as const;
 const name = z.string().check(z.minLength(1), z.maxLength(64));
 const filter = z.catchall(
   z.object({
-    ...{ kinds: z.optional(z.array(z.int())), limit: z.optional(z.int()) },
-    ...{ since: z.optional(z.int()), until: z.optional(z.int()), before: z.optional(z.int()) },
+    kinds: z.optional(z.array(z.int())),
+    limit: z.optional(z.int()),
+    since: z.optional(z.int()),
+    until: z.optional(z.int()),
+    before: z.optional(z.int()),
   }),
   z.array(z.string()),
 );
@@ -160,13 +163,16 @@ export class NostrRelay {
     if (!mayBeLong && Buffer.byteLength(text) > MAX_FRAME_BYTES) return drop(client);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
     if (frame === undefined) return rejectFrame(client, text);
-    const [{ storage }, { reader }] = [this, client];
-    if (frame[0] === "EVENT" && reader && this.lacksToken(client, frame[1]))
+    const { storage } = this;
+    const { reader } = client;
+    if (frame[0] === "EVENT" && reader && this.lacksToken(client, frame[1])) {
       return tell(client, "OK", frame[1].id, false, NO_TOKEN);
-    if (isStored && storage && reader)
+    }
+    if (isStored && storage && reader) {
       return storage
         .write(reader, frame[1])
         .then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
+    }
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {
       const rejection = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
       return tell(client, "OK", frame[1].id, rejection === undefined, rejection ?? "");
@@ -198,16 +204,19 @@ export class NostrRelay {
   private prove(client: Client, event: NostrEvent): string | undefined {
     const { challenge } = client;
     client.challenge = undefined;
-    if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge)
+    if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge) {
       return "invalid: the event must answer this connection's challenge, which can be used only once";
-    if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? "")))
+    }
+    if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? ""))) {
       return (
         "invalid: the event is addressed to another relay. The operator lists this relay's host names in " +
         "nostr.names"
       );
+    }
     if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many new connections, try again later";
-    if ((this.clientsOf.get(event.pubkey)?.size ?? 0) >= CONNECTIONS_PER_KEY)
+    if ((this.clientsOf.get(event.pubkey)?.size ?? 0) >= CONNECTIONS_PER_KEY) {
       return "rate-limited: too many connections with this key, close one first";
+    }
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
@@ -227,18 +236,23 @@ export class NostrRelay {
    */
   private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
     if (client.figure === undefined) return UNPROVED;
-    if (event.pubkey !== client.figure.key)
+    if (event.pubkey !== client.figure.key) {
       return "restricted: events must be signed by this connection's authenticated key";
-    if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth)
+    }
+    if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth) {
       return "restricted: this relay does not accept events of this kind";
+    }
     const to = tagOf(event, "p");
-    if (to === undefined || event.tags.filter(([tag]) => tag === "p").length > 1)
+    if (to === undefined || event.tags.filter(([tag]) => tag === "p").length > 1) {
       return "invalid: the event must have exactly one recipient in a p tag";
-    const [recipients, { events, pairs }] = [this.clientsOf.get(to), this.limits];
+    }
+    const recipients = this.clientsOf.get(to);
+    const { events, pairs } = this.limits;
     if (recipients === undefined) return UNHEARD;
     const pair = { id: `${client.source.id} ${to}`, address: `${client.source.address} ${to}` };
-    if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(pair)))
+    if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(pair))) {
       return "rate-limited: too many events, try again later";
+    }
     const matches = matcherOf(event);
     let isHeard = false;
     for (const recipient of recipients) {
@@ -284,8 +298,9 @@ function subscribe(
   storage?: EventStorage,
 ): void | Promise<void> {
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
-  if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
+  if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS) {
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions, close one first");
+  }
   if (!areSmall(filters)) {
     const { filters: most, values } = FILTER_LIMITS;
     return close(client, subscription, `restricted: a subscription has at most ${most} filters and ${values} values`);

@@ -79,19 +79,27 @@ export function addNostrRelay(
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {
-    ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(storage ? [17, 51, 59] : [])] },
+    name: "COS GameNet",
+    self: own.key,
+    supported_nips: [1, 11, 42, ...(storage ? [17, 51, 59] : [])],
     limitation: {
-      ...{ max_message_length: maxBytes, max_subscriptions: MAX_SUBSCRIPTIONS, max_filters: FILTER_LIMITS.filters },
-      ...{ auth_required: true, restricted_writes: true },
+      max_message_length: maxBytes,
+      max_subscriptions: MAX_SUBSCRIPTIONS,
+      max_filters: FILTER_LIMITS.filters,
+      auth_required: true,
+      restricted_writes: true,
     },
-    ...{ chainId: config.chainId, assets: config.assets },
+    chainId: config.chainId,
+    assets: config.assets,
   };
   const open = {
-    ...{ "access-control-allow-origin": "*", "access-control-allow-methods": "*" },
+    "access-control-allow-origin": "*",
+    "access-control-allow-methods": "*",
     "access-control-allow-headers": "*, authorization",
   };
-  for (const path of [NOSTR_PATH, `${NOSTR_PATH}/*`])
+  for (const path of [NOSTR_PATH, `${NOSTR_PATH}/*`]) {
     app.options(path, async (_request, reply) => reply.headers(open).status(204).send());
+  }
   app.get(NOSTR_PATH, async (_request, reply) => reply.headers(open).type("application/nostr+json").send(information));
   addWearables(app, holdings, clock);
   return own.key;

@@ -35,15 +35,26 @@ export function readCertificate(path: string): Certificate | undefined {
 export function needsRenewal(certificate: Certificate | undefined, domains: readonly string[], now: number): boolean {
   if (certificate === undefined) return true;
   const { leaf } = certificate;
-  const [from, until] = [Date.parse(leaf.validFrom), Date.parse(leaf.validTo)];
+  const from = Date.parse(leaf.validFrom);
+  const until = Date.parse(leaf.validTo);
   return until - now < (until - from) / 3 || domains.some((domain) => leaf.checkHost(domain) === undefined);
 }
 
 /** Runs lego to obtain one certificate for all domains. Rejects with lego's output if that fails. */
 export async function obtainCertificate(acme: AcmeConfig, signal: AbortSignal): Promise<void> {
   const options = [
-    ...["--path", acme.directory, "--server", acme.server, "--email", acme.email, "--accept-tos", "--pem"],
-    ...["--http", "--http.port", acme.listen, ...acme.domains.flatMap((domain) => ["--domains", domain])],
+    "--path",
+    acme.directory,
+    "--server",
+    acme.server,
+    "--email",
+    acme.email,
+    "--accept-tos",
+    "--pem",
+    "--http",
+    "--http.port",
+    acme.listen,
+    ...acme.domains.flatMap((domain) => ["--domains", domain]),
   ];
   await promisify(execFile)("lego", [...options, "run"], { signal, timeout: LEGO_MS });
 }

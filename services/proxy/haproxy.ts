@@ -55,9 +55,11 @@ export class Haproxy {
     if (settings.certificate !== undefined) copyFileSync(settings.certificate, join(directory, CERTIFICATE));
     const env = {
       // Debian installs HAProxy in a directory that is not on an ordinary user's path.
-      ...{ PATH: `${process.env.PATH}:/usr/sbin`, ...variablesOf(settings) },
+      PATH: `${process.env.PATH}:/usr/sbin`,
+      ...variablesOf(settings),
       // A frontend needs a listener, so it gets one that nothing connects to.
-      ...{ BIND: settings.bind ?? join(directory, "unused.sock"), RUN_DIRECTORY: directory },
+      BIND: settings.bind ?? join(directory, "unused.sock"),
+      RUN_DIRECTORY: directory,
       CERTIFICATE: settings.certificate && join(directory, CERTIFICATE),
     };
     const child = spawn("haproxy", ["-db", "-f", configFile], { env, stdio: ["ignore", "ignore", "pipe"] });
@@ -83,8 +85,9 @@ export class Haproxy {
     // An empty line ends the command's payload.
     const staged = await this.command(`set ssl cert ${path} <<\n${pem.trim().replace(/\s*\n/g, "\n")}\n`);
     const committed = await this.command(`commit ssl cert ${path}`);
-    if (!committed.includes("Success!"))
+    if (!committed.includes("Success!")) {
       throw configError([`proxy: HAProxy rejected the new certificate. ${staged.trim()} ${committed.trim()}`]);
+    }
   }
 
   /** Returns the metrics of HAProxy's built-in exporter, in Prometheus text format. */

@@ -41,11 +41,13 @@ export interface HaproxySettings {
 export function expandServers(template: string, { webServers, sequencers = [] }: HaproxySettings): string {
   const servers: Readonly<Record<string, readonly Readonly<Record<string, string>>[]>> = {
     web: webServers.map((address, at) => ({
-      ...{ address, name: `web${at + 1}` },
+      address,
+      name: `web${at + 1}`,
       rank: at === 0 ? "on-marked-up shutdown-backup-sessions" : "backup",
     })),
     sequencer: sequencers.map((address, at) => ({
-      ...{ address, name: `sequencer${at + 1}` },
+      address,
+      name: `sequencer${at + 1}`,
       // A single sequencer gets no health check, because a false alarm could only disconnect its players.
       track: sequencers.length > 1 ? `track leader/sequencer${at + 1} on-marked-down shutdown-sessions` : "",
     })),
@@ -64,13 +66,22 @@ export function variablesOf(settings: HaproxySettings): NodeJS.ProcessEnv {
   const share = (ofDefault: number): string => `${Math.floor((shared * ofDefault) / DEFAULT_CONNECTIONS)}`;
   const flag = (isSet: boolean): string | undefined => (isSet ? "1" : undefined);
   return {
-    ...{ SITE_HOST: new URL(origin).host, FILES_HOST: filesOrigin && new URL(filesOrigin).host },
-    ...{ TOKEN_SECRET: settings.tokenSecret, BIND_HTTP: settings.http?.bind, ACME: settings.http?.acme },
-    ...{ SEVERAL_WEB_SERVERS: flag(webServers.length > 1), SEVERAL_SEQUENCERS: flag(sequencers.length > 1) },
-    ...{ OWN_SEQUENCER: flag(sequencers.length > 0), BIND_LEADER: leader, LEADER_CONNECTIONS: `${LEADER_CONNECTIONS}` },
-    ...{ CONNECTIONS: `${connections}`, PUBLIC_CONNECTIONS: `${shared - RESERVED}` },
-    ...{ CROWDED_CONNECTIONS: share(DEFAULT_CONNECTIONS / 2), CROWDED_REQUESTS: share(0.8 * SHARES.webRequests) },
-    ...{ WEB_REQUESTS: share(SHARES.webRequests), WEB_SOCKETS: share(SHARES.webSockets) },
+    SITE_HOST: new URL(origin).host,
+    FILES_HOST: filesOrigin && new URL(filesOrigin).host,
+    TOKEN_SECRET: settings.tokenSecret,
+    BIND_HTTP: settings.http?.bind,
+    ACME: settings.http?.acme,
+    SEVERAL_WEB_SERVERS: flag(webServers.length > 1),
+    SEVERAL_SEQUENCERS: flag(sequencers.length > 1),
+    OWN_SEQUENCER: flag(sequencers.length > 0),
+    BIND_LEADER: leader,
+    LEADER_CONNECTIONS: `${LEADER_CONNECTIONS}`,
+    CONNECTIONS: `${connections}`,
+    PUBLIC_CONNECTIONS: `${shared - RESERVED}`,
+    CROWDED_CONNECTIONS: share(DEFAULT_CONNECTIONS / 2),
+    CROWDED_REQUESTS: share(0.8 * SHARES.webRequests),
+    WEB_REQUESTS: share(SHARES.webRequests),
+    WEB_SOCKETS: share(SHARES.webSockets),
     SEAT_SOCKETS: share(SHARES.seatSockets),
   };
 }

@@ -55,8 +55,9 @@ class ReverseProxy {
   async start(): Promise<void> {
     const { haproxy: settings, tokenSecretFile, certificate, acme } = this.config;
     const found = certificate === undefined ? undefined : readCertificate(certificate);
-    if (certificate !== undefined && found === undefined && acme === undefined)
+    if (certificate !== undefined && found === undefined && acme === undefined) {
       throw configError([`proxy.certificate: ${certificate} does not exist.`]);
+    }
     const haproxy = await Haproxy.start(
       {
         ...settings,
@@ -102,8 +103,9 @@ class ReverseProxy {
   private async renew(signal: AbortSignal): Promise<void> {
     const { acme, certificate } = this.config;
     if (certificate === undefined) return;
-    if (acme !== undefined && needsRenewal(readCertificate(certificate), acme.domains, this.clock.now()))
+    if (acme !== undefined && needsRenewal(readCertificate(certificate), acme.domains, this.clock.now())) {
       await obtainCertificate(acme, signal);
+    }
     const found = readCertificate(certificate);
     if (found === undefined || found.pem === this.served?.pem) return;
     if (this.served === undefined) {

@@ -68,18 +68,21 @@ export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFo
   app.get(PUSH_PATH, async (): Promise<PushInfo> => ({ publicKey, expiresAt: now() + SIGNATURE_SECONDS }));
 
   app.post(`${PUSH_PATH}/subscribe`, BODY, async (request) => {
-    const [client, given] = [admit(request), parseRequest(subscriptionRequest, request.body)];
+    const client = admit(request);
+    const given = parseRequest(subscriptionRequest, request.body);
     // The upper bound allows for clocks that differ between the machines of a site.
-    if (given.expiresAt <= now() || given.expiresAt > now() + 2 * SIGNATURE_SECONDS)
+    if (given.expiresAt <= now() || given.expiresAt > now() + 2 * SIGNATURE_SECONDS) {
       throw new HttpError(400, "EXPIRED", `Sign the request again, with the expiresAt from GET ${PUSH_PATH}.`);
+    }
     const signer = SIGNATURES.recover(hashMessage(subscriptionMessage(publicKey, given)), given.signature);
     const holder = await apiFor(client).account(given.account);
     // A key that is limited to one game belongs to that game, which must not follow the player's other tables.
     const key = holder?.keys.find(
       ({ address, expiry, gameId }) => address === signer && expiry > now() && gameId === 0n,
     );
-    if (holder === undefined || key === undefined)
+    if (holder === undefined || key === undefined) {
       throw new HttpError(400, "FORGED", "The signer is not one of this account's session keys for all games.");
+    }
     await store.subscribe(
       { owner: holder.owner, account: given.account, signer: key.address },
       given.subscription,
@@ -96,7 +99,8 @@ export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFo
   });
 
   app.post(`${PUSH_PATH}/tables`, async (request) => {
-    const [client, { index }] = [admit(request), parseRequest(z.object({ index: leaf }), request.body)];
+    const client = admit(request);
+    const { index } = parseRequest(z.object({ index: leaf }), request.body);
     await turns.watch(await apiFor(client).session(index));
     return {};
   });

@@ -217,8 +217,9 @@ export class PushStore {
    * that a full table never turns away an active player.
    */
   async sweep(now: number): Promise<void> {
-    for (const table of ["push_subscriptions", "push_tables", "push_sent"] as const)
+    for (const table of ["push_subscriptions", "push_tables", "push_sent"] as const) {
       await this.db.deleteFrom(table).where("expires_at", "<=", BigInt(now)).execute();
+    }
     await sql`delete from push_subscriptions where expires_at <= (
       select expires_at from push_subscriptions order by expires_at desc limit 1 offset ${sql.lit(PUSH_LIMITS.total)})`.execute(
       this.db,

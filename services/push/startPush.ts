@@ -59,7 +59,8 @@ export async function startPush(
   const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
   const engine = openEngine<PushTables>(config.store, onError);
   const invitations = openEngine<InvitationTables>(config.invitations, onError);
-  const [app, closing] = [createHttpApi(config.proxies, log, config.tokenSecretFile), new AbortController()];
+  const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
+  const closing = new AbortController();
   const closables = [
     { name: "notifications", close: async () => closing.abort() },
     { name: "push", close: () => app.close() },

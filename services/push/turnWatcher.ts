@@ -47,8 +47,9 @@ export class TurnWatcher {
     const { store, clock } = this.deps;
     if (session === undefined) return;
     const accounts = new Set<number>();
-    for (const { owner, account } of session.players)
+    for (const { owner, account } of session.players) {
       if ((await store.subscriptionsOf(owner, account)).length > 0) accounts.add(account);
+    }
     if (accounts.size === 0) return;
     // Outages stop the game clocks, so a game can outlast its nominal life.
     const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds;
@@ -103,12 +104,13 @@ export class TurnWatcher {
     }
     await store.markRunning(index);
     if ((await sharesOf(rules, session.state, session.seats)) !== null) return;
-    const [turn, id] = [await rules.turn(hexToBytes(session.state)), tableName(session)];
+    const turn = await rules.turn(hexToBytes(session.state));
+    const id = tableName(session);
     const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);
     const seconds = Math.max(0, Math.min(session.moveSeconds, remaining));
     for (const { player, owner, account, nonce } of session.players) {
       // While anyone may move, a player who already has is notified too. That must not suppress their next own turn.
-      if (turn === ANYONE || turn === BigInt(player))
+      if (turn === ANYONE || turn === BigInt(player)) {
         notify({
           occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`,
           owner,
@@ -116,6 +118,7 @@ export class TurnWatcher {
           message: { kind: "move", id },
           seconds,
         });
+      }
     }
   }
 }

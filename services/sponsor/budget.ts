@@ -115,7 +115,8 @@ export class Budget {
   }
 
   private async record(purpose: Purpose, clients: readonly string[], wei: bigint): Promise<void> {
-    const [day, gwei] = [this.day, gweiOf(wei)];
+    const day = this.day;
+    const gwei = gweiOf(wei);
     await this.db.deleteFrom("sponsor_spending").where("day", "<", day).execute();
     await this.db
       .insertInto("sponsor_spending")

@@ -52,7 +52,9 @@ const exitAt = ({ replica }: Follower, index: number): Exit | undefined => {
 const fillKey = ({ bytes }: Row): string => `fill ${keccak256(bytes)}`;
 
 const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
-  ...{ leaf: BigInt(index), bytes: hexlify(encodeLeaf(exit)), state },
+  leaf: BigInt(index),
+  bytes: hexlify(encodeLeaf(exit)),
+  state,
   gwei: gweiOf(exit.amount),
 });
 
@@ -93,11 +95,13 @@ export class Exits {
       }),
       signal,
     );
-    if (exit === undefined)
+    if (exit === undefined) {
       throw notFound("UNKNOWN_EXIT", `No posted batch contains a BNB withdrawal at leaf ${index}.`);
+    }
     if (this.hasFee(exit) && !isFinal) return;
-    if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
+    if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst()) {
       return;
+    }
     const row = rowOf(index, exit, "claim");
     const cost = await account.costOf(CLAIM_GAS, signal);
     await budget.demandFor("exits", cost, exit.amount);
@@ -143,7 +147,8 @@ export class Exits {
     if (head.frozen || !node.isCurrent) return false;
     if (this.judged?.headHash !== headHash) {
       const { readers } = this.deps.runner;
-      const [{ view }, { openSeconds }] = [readers, await readers.domain(signal)];
+      const { view } = readers;
+      const { openSeconds } = await readers.domain(signal);
       const isSafe = await isFinalBeforeFreeze(head, openSeconds, {
         l1QueueEntryOf: (number) => view.entry(number, block, signal),
         delayOf: (number) => view.delay(number, block, signal),

@@ -65,8 +65,9 @@ function parse(signed: string): Parsed {
   if (read !== undefined && reader.left === 0) {
     const { transaction } = read;
     if (transaction.kind === "Withdraw") return { ...read, subject: `balance ${transaction.from}` };
-    if (transaction.kind === "SessionMove")
+    if (transaction.kind === "SessionMove") {
       return { ...read, subject: `seat ${transaction.player} of ${transaction.session}` };
+    }
   }
   throw new HttpError(400, "BAD_REQUEST", "signed: expected one signed move or withdrawal");
 }
@@ -245,12 +246,14 @@ export class Forces {
     signal: AbortSignal,
     admits = (_atRisk: AtRisk): boolean => true,
   ): Promise<AtRisk | "invalid" | "limited"> {
-    const [{ transaction, signature }, atRisk] = [parsed, atRiskIn(node, parsed)];
+    const { transaction, signature } = parsed;
+    const atRisk = atRiskIn(node, parsed);
     const { readers } = this.deps.runner;
     const { ledger } = node.replica;
     const { block, head } = node.at as RollupAt;
     if (head.frozen) return "invalid";
-    const [{ digests }, time] = [await readers.domain(signal), block.timestamp];
+    const { digests } = await readers.domain(signal);
+    const time = block.timestamp;
     const movesHalt = await this.halts.get("", () => readers.view.movesHalt(time, block, signal));
     const context = { time, queueTime: time, queueTo: ledger.queue, movesHalt, digests, crypto: readers.crypto };
     const view = new Draft(ledger);

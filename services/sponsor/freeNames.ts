@@ -68,29 +68,33 @@ export class FreeNames {
     const client = shareOf(requester);
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
-    const [{ domain }, owner] = [await this.offer(signal), address.toLowerCase()];
+    const { domain } = await this.offer(signal);
+    const owner = address.toLowerCase();
     const { names } = config;
-    if (domain === undefined || names === undefined)
+    if (domain === undefined || names === undefined) {
       throw notFound("NO_DOMAIN", "This site does not offer free names.");
+    }
     if (RESERVED.includes(outlineOf(label))) throw taken();
-    if ((await account.spare(signal)) < cost)
+    if ((await account.spare(signal)) < cost) {
       throw new HttpError(
         503,
         "SPONSOR_BALANCE_LOW",
         "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
       );
+    }
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const chain = account.forVisitor(requester);
     const gas = await chain.estimate({ to: names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
-    if (gas === undefined || gas > GAS)
+    if (gas === undefined || gas > GAS) {
       throw new HttpError(
         400,
         "BAD_CONSENT",
         "The consent must be the address's signature for this name, and its deadline must not have passed.",
       );
+    }
     // Check the queue before the chain, because a queued name is deleted once its registration is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;

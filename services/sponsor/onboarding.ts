@@ -169,18 +169,22 @@ export class Onboarding {
    */
   async fund(player: string, client: Requester): Promise<bigint> {
     const { db, config } = this.deps;
-    const [owner, amount] = [player.toLowerCase(), payable(config.gift)];
+    const owner = player.toLowerCase();
+    const amount = payable(config.gift);
     if (!this.hasGifts) throw new HttpError(409, "NO_GIFT", "Only test networks have gifts.");
     const isNeeded: Grant["isNeeded"] = async (held) => {
       if (held !== undefined && held.amount >= (config.stake > 0n ? config.stake : amount)) return false;
-      if (await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst())
+      if (await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst()) {
         throw new HttpError(409, "NO_GIFT", "This player has already received a gift.");
-      if (await this.mayHaveSpentGift(owner))
+      }
+      if (await this.mayHaveSpentGift(owner)) {
         throw new HttpError(409, "NO_GIFT", "This player may already have received a gift. Use a new account.");
+      }
       return true;
     };
-    if (!(await this.grant(owner, client, { purpose: "gifts", amount, charge: config.gift, isNeeded })))
+    if (!(await this.grant(owner, client, { purpose: "gifts", amount, charge: config.gift, isNeeded }))) {
       throw new HttpError(409, "ALREADY_FUNDED", "This player's balance already covers a wager.");
+    }
     // Recorded only after the sequencer's receipt, so that a player whose transfer was lost can ask again.
     await db
       .insertInto("sponsor_gifts")
@@ -234,8 +238,9 @@ export class Onboarding {
     if (this.blocked !== undefined && clock.monotonic() < this.blocked.checkAt) return false;
     const vault: VaultReader = { read: (name, args) => account.view(ROLLUP_VAULT, config.vault, name, args, signal) };
     const { error, room } = await checkDeposit(vault, { asset: ASSET.BNB, amount });
-    if (error !== undefined && error !== this.blocked?.error)
+    if (error !== undefined && error !== this.blocked?.error) {
       log.warn({ reason: error, amountWei: amount, roomWei: room }, "vault does not accept the sponsor's deposit");
+    }
     this.blocked = error === undefined ? undefined : { error, checkAt: clock.monotonic() + PURSE_MS };
     return error === undefined;
   }
@@ -426,7 +431,8 @@ export class Onboarding {
    */
   private async useToken({ id: subject }: Requester, purposes: readonly Grant["purpose"][]) {
     const { db, clock } = this.deps;
-    const [now, wanted] = [BigInt(clock.now()), [...new Set(purposes)]];
+    const now = BigInt(clock.now());
+    const wanted = [...new Set(purposes)];
     await db.deleteFrom("sponsor_tokens").where("until", "<", now).execute();
     const added = await db
       .insertInto("sponsor_tokens")
@@ -435,11 +441,12 @@ export class Onboarding {
       .returning("purpose")
       .execute();
     const release = async (): Promise<void> => {
-      for (const { purpose } of added)
+      for (const { purpose } of added) {
         await db
           .deleteFrom("sponsor_tokens")
           .where((where) => where.and({ subject, purpose }))
           .execute();
+      }
     };
     if (added.length === wanted.length) return release;
     await release();

@@ -75,21 +75,24 @@ export class Quests {
     const { sequencer, config, account, clock } = this.deps;
     const session = await sequencer.session(leaf).catch(() => undefined);
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
-    if (session === undefined || owner === undefined)
+    if (session === undefined || owner === undefined) {
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
+    }
     const owners = session.players.map((each) => each.owner);
-    if (includesBot(config, owners))
+    if (includesBot(config, owners)) {
       throw new HttpError(409, "NOT_SPONSORED", "Games against bots do not count toward quests.");
+    }
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId))
       ? await this.openFor(client, player, signal)
       : undefined;
-    if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)
+    if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS) {
       throw new HttpError(
         409,
         "NOT_SPONSORED",
         "The quest must be a short quest of a listed game that this player can still claim.",
       );
+    }
     const until = BigInt(clock.now() + 1_000 * session.lifeSeconds + HOUR_MS);
     const row = { ...player, opening: `${session.opening}`, leaf: BigInt(leaf), seat: BigInt(seat), until };
     const costs = {
@@ -188,8 +191,9 @@ export class Quests {
 
   private async countEnded(now: bigint, fail: (error: unknown) => void, signal: AbortSignal): Promise<void> {
     const { db, runner } = this.deps;
-    for (const table of ["sponsor_seats", "sponsor_questers"] as const)
+    for (const table of ["sponsor_seats", "sponsor_questers"] as const) {
       await db.deleteFrom(table).where("until", "<", now).execute();
+    }
     const seats = await db.selectFrom("sponsor_seats").selectAll().execute();
     const ended = await runner.between((node) => seats.flatMap((seat) => endOf(node, seat) ?? []));
     if (ended === undefined) this.examined = undefined;
@@ -199,7 +203,8 @@ export class Quests {
   private async count(ended: NonNullable<ReturnType<typeof endOf>>, signal: AbortSignal): Promise<void> {
     const { db, account, clock } = this.deps;
     const { player, opening, seat, rules, state, proof, batch } = ended;
-    const [row, { terms, since }] = [await this.rowOf(player), await this.questOf(player.quest, signal)];
+    const row = await this.rowOf(player);
+    const { terms, since } = await this.questOf(player.quest, signal);
     if (row !== undefined && ended.owner === player.owner && ended.gameId === terms.gameId && ended.time >= since) {
       const [, shares] = await account.view(GAME_RULES, rules, "outcome", [state], signal);
       const bits =
@@ -209,12 +214,13 @@ export class Quests {
       const hasWon = (shares[seat] ?? 0n) * BigInt(shares.length) > 10_000n;
       const before = (JSON.parse(row.games) as Counted[]).filter((game) => game.opening !== opening);
       const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
-      if (lacking(terms, games) < lacking(terms, before))
+      if (lacking(terms, games) < lacking(terms, before)) {
         await this.update(player, {
           until: BigInt(clock.now() + RETENTION_MS),
           games: JSON.stringify(games),
           batch: lacking(terms, games) === 0 ? batch : 0n,
         });
+      }
     }
     await db
       .deleteFrom("sponsor_seats")
@@ -228,13 +234,15 @@ export class Quests {
    */
   private async claim({ quest, owner, games, tried }: Player & { games: string; tried: bigint }, signal: AbortSignal) {
     const { account, config, clock, log } = this.deps;
-    const [player, counted] = [{ quest, owner }, JSON.parse(games) as Counted[]];
+    const player = { quest, owner };
+    const counted = JSON.parse(games) as Counted[];
     // Schedule the retry first, so that a claim that throws does not block the others.
     const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
     if (await this.hasClaimed(player, signal)) return this.finish(player, signal);
-    if (this.termsIfRunning(await this.questOf(quest, signal).catch(orRevert)) === undefined)
+    if (this.termsIfRunning(await this.questOf(quest, signal).catch(orRevert)) === undefined) {
       return this.update(player, { batch: 0n });
+    }
     for (const { opening, proof } of counted) {
       const call = { to: config.quests, data: proof, maxGas: MAX_GAS.record };
       const sent = await account.send(`record ${opening} ${owner}`, call, signal);
@@ -267,7 +275,8 @@ export class Quests {
     const found = await this.quests.get(`${player.quest}`, () =>
       this.questOf(player.quest, signal, chain).catch(orRevert),
     );
-    const [terms, row] = [this.termsIfRunning(found), await this.rowOf(player)];
+    const terms = this.termsIfRunning(found);
+    const row = await this.rowOf(player);
     // A player whose stored games do not complete the quest was checked when the first table was registered.
     if (terms === undefined || (row && lacking(terms, JSON.parse(row.games) as Counted[]) > 0)) return terms;
     return (await this.hasClaimed(player, signal, chain)) ? undefined : terms;
@@ -320,11 +329,13 @@ function orRevert(error: unknown): undefined {
  * batch. The proof has to be built promptly, because the session's leaf is reused an hour later.
  */
 function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: number }: Seat) {
-  const [{ ledger }, seat] = [replica, Number(number)];
+  const { ledger } = replica;
+  const seat = Number(number);
   const session = ledger.committedLeaf(Number(leaf));
   if (session?.kind !== "FinishedSession" || `${session.opening}` !== opening) return undefined;
   const seated = session.seats[seat]?.balance ?? 0;
-  const [game, balance] = [ledger.committedLeaf(session.game), ledger.committedLeaf(seated)];
+  const game = ledger.committedLeaf(session.game);
+  const balance = ledger.committedLeaf(seated);
   const holder = balance?.kind === "Balance" ? ledger.committedLeaf(balance.account) : undefined;
   if (game?.kind !== "Game" || balance?.kind !== "Balance" || holder?.kind !== "Account") return undefined;
   const prove = (index: number) => replica.prove(index, "latest") as ProvenLeaf;
@@ -336,15 +347,15 @@ function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: numbe
   };
   const { batch } = replica.at;
   return {
-    ...{
-      player: { quest, owner },
-      opening,
-      seat,
-      owner: hexlify(holder.owner),
-      time: session.endsBy,
-      batch: batch.number,
-    },
-    ...{ gameId: game.gameId, rules: hexlify(game.rules), state: session.state },
+    player: { quest, owner },
+    opening,
+    seat,
+    owner: hexlify(holder.owner),
+    time: session.endsBy,
+    batch: batch.number,
+    gameId: game.gameId,
+    rules: hexlify(game.rules),
+    state: session.state,
     proof: GAME_QUESTS.encodeFunctionData("recordLayer2Session", [{ batch: abiBatch(batch), seat, ...proofs }]),
   };
 }

@@ -67,16 +67,20 @@ export async function startSponsor(config: SponsorConfig, log: Log): Promise<Sta
 async function sponsorRole(config: SponsorConfig, context: Context, closables: Closable[]) {
   const { store, clock, log } = context;
   const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
-  const [reader, txManager] = [
-    context.readers.get(chainId) as Reader,
-    context.txManagers.get(chainId) as LeasedTxManager,
-  ];
+  const reader = context.readers.get(chainId) as Reader;
+  const txManager = context.txManagers.get(chainId) as LeasedTxManager;
   const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
   const visitors = VisitorRpc.of("sponsor", config.visitorRpc, clock);
   const sending = { rollup: { chainId, rollup }, reader, txManager, store, clock, visitors };
   const deps: SponsorDeps = {
-    ...{ config, rollup, db, runner, reader, clock, log },
+    config,
+    rollup,
+    db,
+    runner,
+    reader,
+    clock,
+    log,
     budget: new Budget(db, config, clock),
     account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
     sequencer: new SequencerApi(config.sequencer, serviceFetch),
@@ -96,7 +100,9 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       repeat(
         () => step().then(() => clock.sleep(everyMs, signal)),
         {
-          ...{ clock, backoffMs: pollMs, maxBackoffMs: MAX_BACKOFF_MS },
+          clock,
+          backoffMs: pollMs,
+          maxBackoffMs: MAX_BACKOFF_MS,
           onError: (error) => observeFailure(context, `sponsor ${part}`, { kind: "failed", error }),
         },
         signal,
@@ -111,7 +117,8 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     ]);
   };
   return {
-    ...{ name: "sponsor", run },
+    name: "sponsor",
+    run,
     routes: (api) => sponsorRoutes(api, { ...duties, leaf: (index, signal) => postedLeaf(deps, index, signal) }, clock),
     check: () => check(deps, runner, onboarding, ending),
   } satisfies Role;
@@ -125,7 +132,8 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
   const { config, clock, store, peers, log } = context;
   warnOfSlowRecovery(log);
   const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
-  const [rollup, crypto] = [{ chainId, rollup: address }, await createLedgerCrypto()];
+  const rollup = { chainId, rollup: address };
+  const crypto = await createLedgerCrypto();
   const snapshots = snapshotFilesOf(config.rollup as RollupConfig);
   const cacheBytes = cacheMegabytes * 1_000_000;
   const storage = new ReplicaFile({ directory, rollup, clock, crypto, cacheBytes, provesFinal: true });
@@ -137,7 +145,15 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
     { name: "state", close: () => storage.close() },
   );
   return new RollupRunner({
-    ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
+    rollup,
+    startBlock,
+    pollMs,
+    clock,
+    crypto,
+    reader,
+    store,
+    storage,
+    blobProver,
     recovery,
     ...(snapshots && { snapshots }),
     gateway: chainOf(config, chainId).gateway,
@@ -164,8 +180,9 @@ async function check({ account }: SponsorDeps, { node }: RollupRunner, onboardin
     );
   }
   const spare = await account.spare(signal);
-  if (spare < 0n)
+  if (spare < 0n) {
     throw new Error(`the sponsor's balance is too low: send ${account.address} more than ${formatEther(-spare)} BNB`);
+  }
   onboarding.check();
 }
 

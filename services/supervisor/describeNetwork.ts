@@ -35,7 +35,8 @@ export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
     if (title === undefined || nativeSymbol === undefined || walletRpc === undefined) {
       throw configError([`chains.${at}: set title, nativeSymbol and walletRpc. Wallets need them to add the chain.`]);
     }
-    const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.deploymentFile)];
+    const gateway = getAddress(chain.gateway);
+    const optional = optionalContracts(chain.deploymentFile);
     return { chainId: Number(chain.chainId), name: title, nativeSymbol, walletRpc, gateway, optional };
   });
 }
@@ -80,9 +81,14 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
   );
   return {
-    ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), ...facts },
-    ...{ chainId: home.deploymentFile.chainId, rollup: getAddress(facts.rollup), isTestnet: isTestChain(home.chainId) },
-    ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
+    state: "ready",
+    name: site.name ?? (chains[0]?.name as string),
+    ...facts,
+    chainId: home.deploymentFile.chainId,
+    rollup: getAddress(facts.rollup),
+    isTestnet: isTestChain(home.chainId),
+    stake: `${site.sponsor.stake}`,
+    exitFee: `${site.sponsor.exitFee}`,
     certifiedAbove: `${site.certifiedAbove}`,
     tournaments: site.tournaments.map(({ gameId, ...times }) => {
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };

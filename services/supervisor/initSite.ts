@@ -29,7 +29,8 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const view = access.views(ROLLUP, contracts.Rollup?.address as string, signal);
     const bond = await view("BOND");
-    const [sequencer, sponsor] = [await keyOf("sequencer"), await keyOf("sponsor")];
+    const sequencer = await keyOf("sequencer");
+    const sponsor = await keyOf("sponsor");
     const isAdmitted = (await view("posterOf", sequencer.address)).sequencer;
     const { dailyGifts, maxFastWithdrawal } = sponsorSettings.parse({});
     const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
@@ -74,8 +75,9 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
  * @throws CONFIG_INVALID if a domain or the email address is malformed.
  */
 export function edgeSettings({ domain, filesDomain, email }: Partial<SiteInitOptions>): object {
-  if (email !== undefined && !proxySettings.safeParse({ acme: { email } }).success)
+  if (email !== undefined && !proxySettings.safeParse({ acme: { email } }).success) {
     throw configError(["--email: expected an email address."]);
+  }
   return {
     ...(domain !== undefined && { origin: originOf("--domain", domain) }),
     ...(filesDomain !== undefined && { filesOrigin: originOf("--files-domain", filesDomain) }),

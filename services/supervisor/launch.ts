@@ -124,7 +124,8 @@ async function register(
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const [access, registry] = [new ChainAccess(site.chains[0]), registryOf(site)];
+  const access = new ChainAccess(site.chains[0]);
+  const registry = registryOf(site);
   const deploy = async (code: string): Promise<string> => {
     const creation = creationOf(code);
     const rules = getCreate2Address(CREATE2_PROXY, ZeroHash, keccak256(creation));

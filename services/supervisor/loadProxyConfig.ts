@@ -16,25 +16,32 @@ const addressOf = (server: Listening): string => urlOf(server).replace("http://"
 export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): ProxyConfig & { readonly layout: Layout } {
   const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
   const { origin, filesOrigin, proxy, web } = file;
-  if (origin?.startsWith("https:") !== true)
+  if (origin?.startsWith("https:") !== true) {
     throw configError(["origin: set this to the site's public HTTPS origin, such as https://play.example."]);
+  }
   const layout = layoutOf(file, env);
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const { hostname, port } = new URL(origin);
   const acme: AcmeConfig = {
     domains: [hostname, ...(filesOrigin === undefined ? [] : [new URL(filesOrigin).hostname])],
-    ...{ email: proxy.acme.email ?? `hostmaster@${hostname}`, server: proxy.acme.server },
-    ...{ listen: `${layout.localHost}:${proxy.acme.port}`, directory: join(directory, SITE_FILES.proxy) },
+    email: proxy.acme.email ?? `hostmaster@${hostname}`,
+    server: proxy.acme.server,
+    listen: `${layout.localHost}:${proxy.acme.port}`,
+    directory: join(directory, SITE_FILES.proxy),
   };
   const host = proxy.host ?? everyAddress();
   const isPublic = layout.roles.includes("proxy");
   const certificate = resolve(folder, proxy.certificate ?? join(acme.directory, "certificates", `${hostname}.pem`));
   return {
     haproxy: {
-      ...{ configFile: resolve(folder, proxy.haproxyConfig ?? HAPROXY_CONFIG), connections: proxy.connections },
-      ...{ origin, filesOrigin, leader: layout.leader && addressOf(layout.leader) },
-      ...{ webServers: layout.webServers.map(addressOf), sequencers: layout.sequencers.map(addressOf) },
+      configFile: resolve(folder, proxy.haproxyConfig ?? HAPROXY_CONFIG),
+      connections: proxy.connections,
+      origin,
+      filesOrigin,
+      leader: layout.leader && addressOf(layout.leader),
+      webServers: layout.webServers.map(addressOf),
+      sequencers: layout.sequencers.map(addressOf),
       ...(isPublic && {
         bind: `${host}:${port || 443}`,
         http: { bind: `${host}:${proxy.httpPort}`, acme: acme.listen },

@@ -67,7 +67,8 @@ export async function machineReport(site: SiteConfig): Promise<MachineReport> {
   };
   return {
     shared: {
-      ...{ ...proxyReport(site.path, site.tokenSecretFile).shared, ...ofWeb },
+      ...proxyReport(site.path, site.tokenSecretFile).shared,
+      ...ofWeb,
       "sponsor's key": await addressIfSet(sponsor.relayer.sender),
       "sequencer's key": await addressIfSet(sequencer?.sender),
       "sequencer's database": hashOfDatabase(sequencer?.store),

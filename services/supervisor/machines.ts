@@ -79,24 +79,39 @@ export const hostOn = ({ localHost }: Layout, host = LOOPBACK): string => (host 
 export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessEnv): Layout {
   const { machines, web } = file;
   const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
-  const [port, reportPort] = [own?.port ?? web.port + OFFSETS.sequencer, web.port + OFFSETS.report];
+  const port = own?.port ?? web.port + OFFSETS.sequencer;
+  const reportPort = web.port + OFFSETS.report;
   if (machines.length === 0) {
     const sequencer = own && { host: own.host, port };
     return {
-      ...{ machines, machine: undefined, roles: ROLES, localHost: LOOPBACK, reportPort, leader: undefined },
-      ...{ webServers: [web], sequencers: sequencer ? [sequencer] : [], sequencer, follows: true, launches: true },
+      machines,
+      machine: undefined,
+      roles: ROLES,
+      localHost: LOOPBACK,
+      reportPort,
+      leader: undefined,
+      webServers: [web],
+      sequencers: sequencer ? [sequencer] : [],
+      sequencer,
+      follows: true,
+      launches: true,
     };
   }
   const problems = problemsOf(file);
   if (problems.length > 0) throw configError(problems);
   const machine = thisMachine(machines, SITE_MACHINE);
   const { address, roles } = machine;
-  const [webMachines, sequencerMachines] = [withRole(machines, "web"), withRole(machines, "sequencer")];
+  const webMachines = withRole(machines, "web");
+  const sequencerMachines = withRole(machines, "sequencer");
   // Machines with loopback addresses share one computer, so each keeps its private servers at its own address.
   const localHost = address.startsWith("127.") ? address : LOOPBACK;
   const findsLeader = sequencerMachines.length > 1 && own?.url === undefined;
   return {
-    ...{ machines, machine, roles, localHost, reportPort },
+    machines,
+    machine,
+    roles,
+    localHost,
+    reportPort,
     webServers: webMachines.map((each) => ({ host: each.address, port: web.port })),
     sequencers: sequencerMachines.map((each) => ({ host: each.address, port })),
     sequencer: roles.includes("sequencer") ? { host: address, port } : undefined,

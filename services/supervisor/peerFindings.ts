@@ -35,8 +35,9 @@ function agreementFinding({ layout }: SiteConfig, address: string, own: MachineR
     const compared = Object.keys(shared).filter((name) => own.shared[name] !== undefined);
     const different = compared.filter((name) => shared[name] !== own.shared[name]);
     if (different.length > 0) return fail(`these differ: ${different.join(", ")}`);
-    if (keeper !== undefined && keeper === own.keeper && address !== layout.machine?.address)
+    if (keeper !== undefined && keeper === own.keeper && address !== layout.machine?.address) {
       return fail(`both keepers use the account ${keeper}, but each needs its own`);
+    }
     return compared.join(", ");
   });
 }
@@ -49,8 +50,9 @@ function leaderFinding({ layout: { sequencers } }: SiteConfig): Promise<Finding>
       return sequencers.filter((_, at) => responses[at]?.ok === true).map(({ host }) => host);
     };
     const [leaders, ready] = await Promise.all([thatAnswer("/rollup"), thatAnswer("/ready")]);
-    if (leaders.length !== 1)
+    if (leaders.length !== 1) {
       return fail(leaders.length === 0 ? "none leads" : `${leaders.join(" and ")} lead at once`);
+    }
     const standbys = ready.filter((host) => host !== leaders[0]);
     if (standbys.length === 0) return fail(`${leaders[0]} leads, but no standby is ready`);
     return `${leaders[0]} leads, and ${standbys.join(" or ")} can take over`;

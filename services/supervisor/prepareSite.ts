@@ -46,11 +46,12 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
 
 function demand(findings: readonly Finding[]): void {
   const failed = findings.filter(({ ok }) => !ok);
-  if (failed.length > 0)
+  if (failed.length > 0) {
     throw new RelayerError(
       "CONFIG_INVALID",
       `The site cannot start because these checks failed:\n${renderFindings(failed)}`,
     );
+  }
 }
 
 async function agrees(): Promise<boolean> {

@@ -16,7 +16,10 @@ import { addNostrRelay } from "../nostr/startNostrRelay";
 const READ_MS = 10_000;
 
 const optionsSchema = filesSettings.extend({
-  ...{ site: serverOrigin, directory: z.string(), host: z.string(), proxies: trustedProxies },
+  site: serverOrigin,
+  directory: z.string(),
+  host: z.string(),
+  proxies: trustedProxies,
   seeding: z
     .string()
     .transform((text) => ({ address: text.split(":")[0] ?? "", port: Number(text.split(":")[1]) }))
@@ -36,8 +39,13 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   const { chainId, onchain } = await networkOf(site, config.directory);
   const visitorRpc = { urls: [`${site}/rpc`], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
   const nostr = {
-    ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "key-server.key"), chainId },
-    ...{ proxies: config.proxies, assets: onchain.contracts.GameAssets, visitorRpc, sequencer: site },
+    ...nostrSettings.parse({ joins: [site] }),
+    keyFile: join(config.directory, "key-server.key"),
+    chainId,
+    proxies: config.proxies,
+    assets: onchain.contracts.GameAssets,
+    visitorRpc,
+    sequencer: site,
   };
   const addresses: Readonly<Record<string, string>> = onchain.contracts;
   return startFiles(

@@ -28,10 +28,11 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ sequencer }) => sequencer?.api,
     ready: "/ready",
     async start(site, log, signal) {
-      if (site.sequencer === undefined)
+      if (site.sequencer === undefined) {
         throw configError([
           "sequencer: this configuration uses another site's sequencer. To run your own, set sequencer.sender.",
         ]);
+      }
       const { startRelayer } = await import("../../relayer/app/startRelayer");
       return startRelayer(sequencerOf(site.sequencer, site, await listedGames(site, signal)), log, undefined);
     },

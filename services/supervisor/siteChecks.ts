@@ -38,7 +38,9 @@ export function checkFindings(site: SiteConfig, signal: AbortSignal): Promise<re
   const { chains, rollup, sequencer, sponsor, keeper } = site;
   const access = new ChainAccess(chains[0]);
   const ofKey = (service: string, name: string, key: KeySource | undefined, make: (account: string) => StateCheck) => ({
-    ...{ name, subject: service, labels: { chain: `${chains[0].chainId}` } },
+    name,
+    subject: service,
+    labels: { chain: `${chains[0].chainId}` },
     read: async (own: AbortSignal) => make(await addressOf(key as KeySource)).read(own),
   });
   const balanceOf = (service: string, key: KeySource | undefined, store: StoreLocation): StateCheck =>

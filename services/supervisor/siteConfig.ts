@@ -34,9 +34,15 @@ import { requireSeparateOrigins } from "./siteOrigins";
 export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy: "proxy" } as const;
 /** The SQLite file of each service in a site's directory. `siteMoves.ts` lists those that PostgreSQL can replace. */
 export const SQLITE_FILES = {
-  ...{ sequencer: "sequencer/store.sqlite", sponsor: "sponsor/store.sqlite", keeper: "keeper/store.sqlite" },
-  ...{ indexer: "indexer/indexer.sqlite", nostr: "nostr/chat.sqlite", identity: "identity/identity.sqlite" },
-  ...{ bots: "bots/bots.sqlite", invitations: "web/invitations.sqlite", push: "push/push.sqlite" },
+  sequencer: "sequencer/store.sqlite",
+  sponsor: "sponsor/store.sqlite",
+  keeper: "keeper/store.sqlite",
+  indexer: "indexer/indexer.sqlite",
+  nostr: "nostr/chat.sqlite",
+  identity: "identity/identity.sqlite",
+  bots: "bots/bots.sqlite",
+  invitations: "web/invitations.sqlite",
+  push: "push/push.sqlite",
 } as const;
 
 const LOOPBACK = "127.0.0.1";
@@ -85,7 +91,9 @@ const links = z.strictObject({
 });
 
 export const siteChainSchema = chains.element.extend({
-  ...{ title: label.optional(), nativeSymbol: label.optional(), walletRpc: httpUrl.optional() },
+  title: label.optional(),
+  nativeSymbol: label.optional(),
+  walletRpc: httpUrl.optional(),
   visitorRpcUrl: httpUrl.optional(),
   lockboxes: z.array(address).default([]),
 });
@@ -225,14 +233,20 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   // The services that run on all web machines at once share the limit. The others are active on only one machine.
   const sharedRpc = { ...visitorRpc, totalCallsPerSecond: visitorRpc.totalCallsPerSecond / layout.webServers.length };
   const indexer: IndexerConfig = {
-    ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
+    ...file.indexer,
+    ...place(3, file.indexer),
+    ...behindWeb,
+    peers: file.peers,
     chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
     totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
     store: storeOf("indexer"),
     directory: join(directory, "indexer"),
   };
   const sponsor = {
-    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl, visitorRpc: sharedRpc },
+    ...file.sponsor,
+    stake: file.stake,
+    sequencer: sequencerUrl,
+    visitorRpc: sharedRpc,
     relayer: relayerOf(
       "sponsor",
       file.sponsor,
@@ -244,30 +258,66 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   };
   const files = { ...filesOf(file, folder, directory), ...place(5, file.files), ...behindWeb };
   const nostr = {
-    ...{ ...nostrOf(file, chains[0], folder, directory), ...place(6, file.nostr), ...behindWeb, visitorRpc },
-    ...{ sequencer: sequencerUrl, rollup: (sponsor.relayer.rollup as RollupConfig).address, store: storeOf("nostr") },
+    ...nostrOf(file, chains[0], folder, directory),
+    ...place(6, file.nostr),
+    ...behindWeb,
+    visitorRpc,
+    sequencer: sequencerUrl,
+    rollup: (sponsor.relayer.rollup as RollupConfig).address,
+    store: storeOf("nostr"),
   };
   const identity = {
-    ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
-    ...{ chainId: nostr.chainId, store: storeOf("identity") },
+    ...identityOf(file, folder),
+    ...place(8, file.identity),
+    ...behindWeb,
+    files: urlOf(files),
+    chainId: nostr.chainId,
+    store: storeOf("identity"),
   };
   const push = {
-    ...{ ...place(11, file.push), ...behindWeb, origin: file.origin, sequencer: sequencerUrl, web: urlOf(file.web) },
-    ...{ store: storeOf("push"), invitations: storeOf("invitations") },
+    ...place(11, file.push),
+    ...behindWeb,
+    origin: file.origin,
+    sequencer: sequencerUrl,
+    web: urlOf(file.web),
+    store: storeOf("push"),
+    invitations: storeOf("invitations"),
   };
   const web = {
     push: urlOf(push),
-    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile, ownsSequencer: own !== undefined },
+    nostr: urlOf(nostr),
+    identity: urlOf(identity),
+    tokenSecretFile,
+    ownsSequencer: own !== undefined,
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
-    ...{ bots: urlOf(place(10, file.bots)), store: push.invitations },
+    bots: urlOf(place(10, file.bots)),
+    store: push.invitations,
     fallback: { peers: files.peers, denylist: files.denylist },
-    ...{ ...webOf(file, chains, folder), totalCallsPerSecond: sharedRpc.totalCallsPerSecond },
-    ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
+    ...webOf(file, chains, folder),
+    totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
+    sequencer: sequencerUrl,
+    indexer: urlOf(indexer),
+    sponsor: urlOf(sponsor.relayer.api),
+    files: urlOf(files),
   };
   return {
-    ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
-    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
-    ...{ visitorRpc, layout, push },
+    ...file,
+    path: resolve(path),
+    directory,
+    tokenSecretFile,
+    chains,
+    monitor: place(1, file.monitor),
+    rollup: sponsor.relayer.rollup as RollupConfig,
+    sequencer,
+    sponsor,
+    indexer,
+    files,
+    nostr,
+    identity,
+    web,
+    visitorRpc,
+    layout,
+    push,
     bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, storeOf("bots")),
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
@@ -287,7 +337,9 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
   ];
   const log = env.SEQUENCER_DATABASE_URL || (typeof sequencer === "string" ? undefined : sequencer.postgres);
   const file: SiteFile = {
-    ...{ ...given, postgres: env.DATABASE_URL || given.postgres, keeper: layout.machine?.keeper ?? given.keeper },
+    ...given,
+    postgres: env.DATABASE_URL || given.postgres,
+    keeper: layout.machine?.keeper ?? given.keeper,
     web: { ...web, host: layout.machine?.address ?? web.host, proxies: [...web.proxies, ...proxies] },
     sequencer:
       typeof sequencer === "string"
@@ -296,15 +348,18 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
     indexer: { ...indexer, follow: indexer.follow && layout.follows },
   };
-  if (layout.roles.every((role) => role === "proxy"))
+  if (layout.roles.every((role) => role === "proxy")) {
     throw configError(["machines: this machine has only the role proxy, so it runs only `site proxy`."]);
-  if (layout.webServers.length > 1 && file.postgres === undefined)
+  }
+  if (layout.webServers.length > 1 && file.postgres === undefined) {
     throw configError(["postgres: several web machines need a shared database. Set this, or set DATABASE_URL."]);
-  if (layout.sequencers.length > 1 && layout.sequencer !== undefined && log === undefined)
+  }
+  if (layout.sequencers.length > 1 && layout.sequencer !== undefined && log === undefined) {
     throw configError([
       "sequencer.postgres: sequencers on several machines need a shared log, or they would accept conflicting " +
         "transactions. Set this, or set SEQUENCER_DATABASE_URL.",
     ]);
+  }
   return { file, layout };
 }
 
@@ -319,7 +374,11 @@ function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
   const { web, origin, filesOrigin } = file;
   const [home, ...others] = chains.map((chain) => [`${chain.chainId}`, visitorRpcOf(chain, file).urls[0] as string]);
   return {
-    ...{ ...web, origin, filesOrigin, rpcUrl: home?.[1] as string, otherChains: Object.fromEntries(others) },
+    ...web,
+    origin,
+    filesOrigin,
+    rpcUrl: home?.[1] as string,
+    otherChains: Object.fromEntries(others),
     appDirectory: web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, web.appDirectory),
     airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
@@ -349,7 +408,8 @@ function botsOf(
   store: BotsConfig["store"],
 ): BotsConfig {
   const { sequencer, sponsor, ownsSequencer } = web;
-  const [keyFile, venue] = [join(directory, "bots/bots.key"), { chainId: BigInt(chainId), rollup }];
+  const keyFile = join(directory, "bots/bots.key");
+  const venue = { chainId: BigInt(chainId), rollup };
   return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, store, venue };
 }
 
@@ -371,7 +431,11 @@ function keeperOf(
   visitorRpc: VisitorRpcConfig,
 ): KeeperConfig {
   return {
-    ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, indexer: urlOf(indexer) },
+    host: api.host,
+    port: api.port,
+    chain,
+    sender: sender as KeySource,
+    indexer: urlOf(indexer),
     ...(store as { readonly sqlite: string }),
     contracts: chain.deploymentFile.contracts,
     visitorRpc,
@@ -397,10 +461,11 @@ export function siteChainOf(
 
 function identityOf({ origin, identity }: SiteFile, folder: string): SiteFile["identity"] & Pick<SiteFile, "origin"> {
   const { google, apple } = identity;
-  if (origin === undefined && (google ?? apple) !== undefined)
+  if (origin === undefined && (google ?? apple) !== undefined) {
     throw configError([
       "origin: set this to the web app's origin. Google and Apple redirect players there after login.",
     ]);
+  }
   const found = <Given extends { secretFile: string }>(given?: Given) =>
     given && { ...given, secretFile: resolve(folder, given.secretFile) };
   return { ...identity, origin, google: found(google), apple: found(apple) };
@@ -448,13 +513,22 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(
       {
-        ...{ operator: name, send: true, sender: given.sender, store, peers: file.peers, logLevel: file.logLevel },
+        operator: name,
+        send: true,
+        sender: given.sender,
+        store,
+        peers: file.peers,
+        logLevel: file.logLevel,
         submitEvidence: false,
         roles: { ...NO_ROLES, sequencer: name === "sequencer", challenger: name === "sponsor" },
         chains: file.chains.slice(0, 1),
         rollup: {
-          ...{ ...rollup.parse({}), pollMs: file.pollMs, snapshotHours: file.snapshotHours, sequencer },
-          ...{ directory: join(directory, name, "state"), snapshots: join(directory, name, "snapshots") },
+          ...rollup.parse({}),
+          pollMs: file.pollMs,
+          snapshotHours: file.snapshotHours,
+          sequencer,
+          directory: join(directory, name, "state"),
+          snapshots: join(directory, name, "snapshots"),
         },
         api: { host, port, proxies, channels: false },
       },

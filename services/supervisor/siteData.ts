@@ -49,8 +49,9 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
   const notes = Object.entries({ "proxy.certificate": proxy.certificate, "web.appDirectory": web.appDirectory })
     .filter(([, path]) => path !== undefined)
     .map(([setting, path]) => `${setting}: ${path} is not in the backup. Install it again on a new machine.`);
-  for (const each of [site.sequencer, site.sponsor.relayer, ...sharedStores(site)])
+  for (const each of [site.sequencer, site.sponsor.relayer, ...sharedStores(site)]) {
     if (each !== undefined) notes.push(...absentDatabase(each.store));
+  }
   return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
 }
 

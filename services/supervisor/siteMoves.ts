@@ -51,7 +51,8 @@ export function planSiteMove(site: SiteConfig): readonly Move[] {
     const url = each !== undefined && "postgres" in each.store ? new URL(each.store.postgres) : undefined;
     return url && `${url.host}${url.pathname}`;
   });
-  if (sequencer !== undefined && sequencer === sponsor)
+  if (sequencer !== undefined && sequencer === sponsor) {
     throw moveFailed("sequencer.postgres: the sequencer needs a database of its own. Create one, and try again.");
+  }
   return siteMoves(site);
 }

@@ -19,13 +19,15 @@ function domainOf(origin: string): string {
 /** Throws CONFIG_INVALID if `filesOrigin` is set but would not isolate user content from the web app. */
 export function requireSeparateOrigins({ origin, filesOrigin }: SiteOrigins): void {
   if (filesOrigin === undefined) return;
-  if (origin === undefined)
+  if (origin === undefined) {
     throw configError(["origin: set this to the web app's origin. Only that origin may embed the boards."]);
-  if (domainOf(origin) === domainOf(filesOrigin))
+  }
+  if (domainOf(origin) === domainOf(filesOrigin)) {
     throw configError([
       `filesOrigin: ${filesOrigin} and ${origin} both belong to ${domainOf(origin)}. Use a second registrable ` +
         "domain, because a subdomain or another port does not isolate user content from the web app.",
     ]);
+  }
 }
 
 /** Returns the lines with which `doctor` warns about a site's origins. They never prevent the site from starting. */

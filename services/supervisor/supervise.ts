@@ -43,7 +43,8 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
   // restarts after an upgrade or a rebuild still runs the same version as the others.
   const program = [...process.execArgv, realpathSync(process.argv[1] as string)];
   const children = servicesOf(site).map((service) => ({
-    ...{ ...service, url: urlOf(service) },
+    ...service,
+    url: urlOf(service),
     process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], deps),
   }));
   const report = async (): Promise<SiteReport> => {
@@ -56,7 +57,8 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
     return { ready: reasons.length === 0, reasons, services: Object.fromEntries(services) };
   };
 
-  const [checks, metrics] = [supervisorChecks(site), new CheckMetrics(withBuildInfo())];
+  const checks = supervisorChecks(site);
+  const metrics = new CheckMetrics(withBuildInfo());
   const api = createHttpApi([], deps.log);
   api.get("/health", async () => ({ alive: true }));
   api.get("/ready", async (_request, reply) => {
@@ -86,8 +88,9 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
 
 function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
   if (pid === undefined) return [`it ${lastEnd ?? "has not started"} and will be restarted`];
-  if (response === undefined)
+  if (response === undefined) {
     return [`it is starting or not responding${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
+  }
   if (response.ok) return [];
   try {
     const { reasons } = JSON.parse(response.text) as ReadinessReport;

@@ -49,10 +49,11 @@ export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Find
 export function probeFinding(origin: string | undefined, status: TimeoutStatus | undefined): Promise<Finding> {
   const remedy = `set origin to the address at which players reach the site, and restart the site; ${RUNBOOK}`;
   return find("sequencer", "reaches its public origin", remedy, async () => {
-    if (origin === undefined)
+    if (origin === undefined) {
       return fail(
         "origin is not set, so there is no probe, and players can lose on time while the site is unreachable",
       );
+    }
     if (status === undefined) return `${origin} will be probed once the sequencer runs`;
     if (status.origin !== origin) return fail("the sequencer was started with a different origin");
     if (status.outage === "standby") return ON_STANDBY;

@@ -82,8 +82,9 @@ export class ChangeStream {
 
   /** Reports a change to some topics. */
   readonly notify = (topics: readonly string[], session?: unknown): void => {
-    for (const topic of topics)
+    for (const topic of topics) {
       if (this.pagesOf.has(topic)) this.throttles.sequencer.pass(topic, session ? [topic, session] : topic);
+    }
   };
 
   /** Returns the handler for the subscriptions on a socket server, given the function that sends on it. */
@@ -144,8 +145,9 @@ export class ChangeStream {
 
   private flush(): void {
     const lists = new Map<Page, Change[]>();
-    for (const [topic, change] of this.changed)
+    for (const [topic, change] of this.changed) {
       for (const page of this.pagesOf.get(topic) ?? []) lists.set(page, [...(lists.get(page) ?? []), change]);
+    }
     this.changed.clear();
     for (const [page, list] of lists) {
       page.isQuiet = false;

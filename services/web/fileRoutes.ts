@@ -80,8 +80,9 @@ const admitContent =
   ({ appDirectory, filesOrigin }: FileSettings) =>
   async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply | undefined> => {
     const isBoard = request.routeOptions.url === CONTENT_ROUTES.board;
-    if (isBoard && request.headers["sec-fetch-dest"] !== "iframe")
+    if (isBoard && request.headers["sec-fetch-dest"] !== "iframe") {
       throw new HttpError(403, "FRAME_REQUIRED", "A board can be shown only inside the web app. Open its game there.");
+    }
     if (isForFiles(request, filesOrigin) || sampleFile(request, appDirectory) !== undefined) return undefined;
     if (filesOrigin !== undefined) return redirectTo(filesOrigin, request, reply.headers(FOR_AN_HOUR));
     if (isBoard) throw samplesOnly();
@@ -95,7 +96,8 @@ const admitContent =
  */
 export async function addFileRoutes(outer: FastifyInstance, settings: FileSettings): Promise<void> {
   const { appDirectory, fallback, origin, filesOrigin } = settings;
-  const [origins, bans] = [fallback?.peers ?? [], new Bans(fallback?.denylist ?? [])];
+  const origins = fallback?.peers ?? [];
+  const bans = new Bans(fallback?.denylist ?? []);
   const upstream: Upstream = { ...settings, compressing: new Set() };
   const serve = async (request: FastifyRequest, reply: FastifyReply, headers: object = {}) => {
     const sample = sampleFile(request, appDirectory);
@@ -108,7 +110,8 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
   };
   const serveTorrent = (request: FastifyRequest, reply: FastifyReply) =>
     serve(request, reply, {
-      ...{ ...CHANGING, "content-type": "application/x-bittorrent" },
+      ...CHANGING,
+      "content-type": "application/x-bittorrent",
       // Browsers ignore the file name of a link that redirects to another origin.
       "content-disposition": `attachment; filename="${parseRequest(named, request.params).cid}.torrent"`,
     });
@@ -138,7 +141,8 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
     // Leave the body unread. The service decides from the headers whether it accepts the upload.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
-    const [{ file, board, block, torrent }, content] = [CONTENT_ROUTES, { onRequest: admitContent(settings) }];
+    const { file, board, block, torrent } = CONTENT_ROUTES;
+    const content = { onRequest: admitContent(settings) };
     for (const path of [file, block]) app.options(path, (_request, reply) => reply.status(204).send());
     app.get(file, content, (request, reply) => serve(request, reply));
     app.get(board, content, serveBoard);
@@ -158,7 +162,9 @@ async function pass(request: FastifyRequest, reply: FastifyReply, settings: Upst
   const [protocol, host] = settings.filesOrigin?.split("://") ?? [request.protocol, request.host];
   const { range, "content-length": length } = request.headers;
   const headers = {
-    ...{ ...headersFor(clientOf(request)), "x-forwarded-host": host, "x-forwarded-proto": protocol },
+    ...headersFor(clientOf(request)),
+    "x-forwarded-host": host,
+    "x-forwarded-proto": protocol,
     ...(range && { range }),
     // Without keep-alive, the service would reset the connection after an early rejection, which would be lost.
     ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),

@@ -102,7 +102,9 @@ export async function forward(
     if (status <= LAST_STATUS) fail(reply, "returned a response that is not allowed");
   };
   await proxyBytes(app, {
-    ...{ upstream, prefix, rewritePrefix: prefix },
+    upstream,
+    prefix,
+    rewritePrefix: prefix,
     httpMethods: ["GET", "HEAD", "POST", "OPTIONS"],
     undici: { connections: CONNECTIONS },
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.

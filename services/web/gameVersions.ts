@@ -26,8 +26,9 @@ export class GameVersions {
     for (let at = 0; at < gameIds.length; at += MAX_VERSION_QUERIES) {
       const path = `/api/versions?games=${gameIds.slice(at, at + MAX_VERSION_QUERIES).join()}`;
       const response = await ask({ origin: this.indexer, fetcher }, path).catch(() => undefined);
-      for (const versions of versionLists.safeParse(response).data ?? [])
+      for (const versions of versionLists.safeParse(response).data ?? []) {
         if (versions.all.length > 1) for (const id of versions.all) this.known.set(id, versions);
+      }
     }
   }
 
@@ -45,9 +46,11 @@ export class GameVersions {
   newestOf(games: readonly HostedGame[]): readonly HostedGame[] {
     const described = games.toSorted((a, b) => a.id - b.id).map((game) => this.describe(game));
     const chosen = new Map<number, HostedGame>();
-    for (const game of described)
-      if (!chosen.has(firstIdOf(game)) || this.known.get(game.id)?.active.includes(game.id))
+    for (const game of described) {
+      if (!chosen.has(firstIdOf(game)) || this.known.get(game.id)?.active.includes(game.id)) {
         chosen.set(firstIdOf(game), game);
+      }
+    }
     return [...chosen.values()];
   }
 }

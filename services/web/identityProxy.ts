@@ -35,7 +35,9 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
     for (const path of [...STANDARD, ...OF_THE_PORTAL]) {
       const url = IDENTITY_PATH + path;
       scope.route<{ Body?: string }>({
-        ...{ ...LIMITS, url, method: ["GET", "POST", "OPTIONS"] },
+        ...LIMITS,
+        url,
+        method: ["GET", "POST", "OPTIONS"],
         async handler(request, reply) {
           const { method, headers, body = null, ip, host, protocol } = request;
           if (STANDARD.includes(path)) reply.headers(OPEN);
@@ -47,7 +49,8 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
           const client = STANDARD.includes(path) ? anonymousClient(ip) : clientOf(request);
           const own = { ...headersFor(client), "x-forwarded-host": host, "x-forwarded-proto": protocol };
           const [status, value] = await askJson(upstream + url, {
-            ...{ method: method === "POST" ? method : "GET", body },
+            method: method === "POST" ? method : "GET",
+            body,
             headers: { ...Object.fromEntries(passed), ...own },
           });
           if (status === 401) reply.header("www-authenticate", 'Bearer error="invalid_token"');

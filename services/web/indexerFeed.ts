@@ -54,8 +54,9 @@ export class IndexerFeed {
       const lines = text.slice(0, text.lastIndexOf("\n") + 1);
       unfinished = text.slice(lines.length);
       for (const [, name = ""] of lines.matchAll(NAMES)) if (this.wanted.has(name)) this.tell(name);
-      for (const [, table, state] of lines.matchAll(FINISHED))
+      for (const [, table, state] of lines.matchAll(FINISHED)) {
         if (this.wanted.has(RESULT_TOPIC + table)) this.tell(RESULT_TOPIC + table, state);
+      }
     }
   }
 }

@@ -19,7 +19,9 @@ export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: rea
   onUpgrade(app.server, NOSTR_PATH, proxies, (asked, socket, head, client) => {
     const headers = {
       ...Object.fromEntries(Object.entries(asked.headers).filter(([name]) => PASSED.includes(name))),
-      ...{ connection: "upgrade", upgrade: "websocket", ...headersFor(client) },
+      connection: "upgrade",
+      upgrade: "websocket",
+      ...headersFor(client),
     };
     const end = (): void => void socket.destroy();
     const reject = (): void => rejectUpgrade(socket, 502);

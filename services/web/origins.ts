@@ -47,8 +47,9 @@ export function restrictFilesOrigin(
     const { method, routeOptions, headers } = request;
     if (!isForFiles(request, filesOrigin)) return;
     if (READING_METHODS.includes(method) && FILES_ORIGIN_ROUTES.includes(routeOptions.url ?? "")) return;
-    if (origin !== undefined && method === "GET" && headers.accept?.includes("text/html") === true)
+    if (origin !== undefined && method === "GET" && headers.accept?.includes("text/html") === true) {
       return redirectTo(origin, request, reply);
+    }
     throw notFound("NOT_FOUND", `This domain serves only boards and files. Send this request to ${origin}.`);
   });
   // Upgrades bypass hooks. No WebSocket is served at the root path, so these get a 404 response.

@@ -49,8 +49,9 @@ export class SequencerFeed {
       (topic) => (isTable(topic) || isOwner(topic)) && !connections.some((each) => each.has(topic)),
     );
     for (const connection of connections) connection.subscribe(fresh);
-    if (fresh.length > 0 && connections.length < MAX_CONNECTIONS && connections.every(({ isFull }) => isFull))
+    if (fresh.length > 0 && connections.length < MAX_CONNECTIONS && connections.every(({ isFull }) => isFull)) {
       connections.push(new Connection(this.sequencer, this.wanted, this.tell));
+    }
   }
 
   /**
@@ -139,10 +140,11 @@ class Connection {
   }
 
   private take(message: z.output<typeof response>): void {
-    if ("event" in message)
+    if ("event" in message) {
       return message.event === "owner"
         ? this.tell([message.owner])
         : this.tell([`table:${message.index}`], message.session);
+    }
     const { way, topics = [] } = this.asked ?? {};
     this.asked = undefined;
     if (message.subscribed === undefined) return;

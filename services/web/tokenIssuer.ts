@@ -62,7 +62,10 @@ export class TokenIssuer {
     const { tokenDifficulty, tokensPerIp } = this.settings;
     const isHard = (this.purchases.get(this.todayAt(address))?.size ?? 0) >= tokensPerIp;
     return createChallenge({
-      ...{ algorithm: "PBKDF2/SHA-256", cost: ITERATIONS, deriveKey, ...this.keysFor(address) },
+      algorithm: "PBKDF2/SHA-256",
+      cost: ITERATIONS,
+      deriveKey,
+      ...this.keysFor(address),
       counter: randomInt(2 * tokenDifficulty * (isHard ? HARDER : 1)),
       data: { issuedAt: this.seconds, isHard } satisfies Terms,
     });

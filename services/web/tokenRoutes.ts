@@ -11,8 +11,14 @@ const hex = z.string().regex(/^([0-9a-f]{2}){1,32}$/, "expected lowercase hex");
 const purchaseBody = z.object({
   challenge: z.strictObject({
     parameters: z.strictObject({
-      ...{ algorithm: z.string(), cost: z.int(), keyLength: z.int(), nonce: hex, salt: hex },
-      ...{ keyPrefix: hex, keySignature: hex, data: z.strictObject({ issuedAt: z.int(), isHard: z.boolean() }) },
+      algorithm: z.string(),
+      cost: z.int(),
+      keyLength: z.int(),
+      nonce: hex,
+      salt: hex,
+      keyPrefix: hex,
+      keySignature: hex,
+      data: z.strictObject({ issuedAt: z.int(), isHard: z.boolean() }),
     }),
     signature: hex,
   }),

@@ -52,8 +52,13 @@ const OPEN_PATHS = /^\/(network|games|lobby|bots|daily|invitations|sponsor|rpc|t
 
 /** The web app's files that have a fixed path. Browsers revalidate them on every use. */
 const ROOT_FILES = [
-  ...["icon.svg", "icon-180.png", "icon-192.png", "icon-512.png"],
-  ...["manifest.webmanifest", "service-worker.js", "licences.txt"],
+  "icon.svg",
+  "icon-180.png",
+  "icon-192.png",
+  "icon-512.png",
+  "manifest.webmanifest",
+  "service-worker.js",
+  "licences.txt",
 ];
 
 /** Returns the web app's response headers. It may load pictures, files and boards from `filesOrigin`, but no code. */
@@ -133,8 +138,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const show = (reply: FastifyReply, file: string): FastifyReply =>
     reply.sendFile(file, appDirectory, { immutable: false, maxAge: 0 });
   const paths = JSON.parse(readFileSync(join(appDirectory, PAGE_PATHS_FILE), "utf8")) as readonly string[];
-  for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
+  for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")]))) {
     app.get(path, async (_request, reply) => show(reply, "index.html"));
+  }
   for (const file of ROOT_FILES) app.get(`/${file}`, async (_request, reply) => show(reply, file));
   app.get(`/${WORLD_FILE}`, async (_request, reply) =>
     show(reply.header("content-disposition", "attachment"), WORLD_FILE),
@@ -142,8 +148,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
-  if (config.tokenSecretFile !== undefined)
+  if (config.tokenSecretFile !== undefined) {
     addTokenRoutes(app, new TokenIssuer(loadTokenSecret(config.tokenSecretFile), config, clock));
+  }
   const changes = addChangeStream(app, config);
   addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify: changes.notify }), clock);
   addLobby(app, config, clock, changes);

@@ -43,23 +43,27 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
     const { cos, airdrop } = await openCOS(session);
 
     const count = await airdrop.roundCount();
-    if (round >= count)
+    if (round >= count) {
       throw new TaskError(
         `--round ${round}: this round does not exist. So far, ${count} rounds were opened, numbered from 0.`,
       );
+    }
     const open = await airdrop.roundOf(round);
-    if (open.root !== root)
+    if (open.root !== root) {
       throw new TaskError(
         `--tree ${args.tree}: the file has root ${root}, but round ${round} has root ${open.root}. Use the ` +
           "tree that was published for this round.",
       );
+    }
     const entry = entries.find((each) => each.account === account);
-    if (entry === undefined)
+    if (entry === undefined) {
       throw new TaskError(`${account} is not on the list of round ${round}, so it has nothing to claim.`);
+    }
     const { index, proof } = entry;
     const amount = BigInt(entry.amount);
-    if (await airdrop.isClaimed(round, index))
+    if (await airdrop.isClaimed(round, index)) {
       throw new TaskError(`${account} has already claimed its COS in round ${round}.`);
+    }
     const now = await session.time();
     if (now < open.start) throw new TaskError(`Cannot claim yet: round ${round} opens at ${formatTime(open.start)}.`);
     if (now >= open.end) throw new TaskError(`Cannot claim: round ${round} ended at ${formatTime(open.end)}.`);
@@ -77,8 +81,9 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
             `--signature:\n${JSON.stringify(payload)}`,
         );
       }
-      if (!isHexString(args.signature))
+      if (!isHexString(args.signature)) {
         throw new TaskError(`--signature ${args.signature}: expected a hex string that starts with 0x.`);
+      }
       data = airdrop.interface.encodeFunctionData("claimFor", [
         round,
         index,

@@ -39,10 +39,12 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
   .addParam("end", "Time at which claims close, in the same format. Unclaimed COS can then be returned to the vault")
   .setAction(async (args: OpenArgs, hre): Promise<OpenResult> => {
     const session = await openSession(hre, args);
-    const [start, end] = [parseTime("start", args.start), parseTime("end", args.end)];
+    const start = parseTime("start", args.start);
+    const end = parseTime("end", args.end);
     if (start >= end) throw new TaskError(`--end ${args.end}: the end must be later than --start.`);
-    if (end <= (await session.time()))
+    if (end <= (await session.time())) {
       throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
+    }
     const { root, total, entries } = await loadTree(args.tree);
     const token = await openCOS(session);
     const { cos, airdrop, airdropVault } = token;
@@ -80,7 +82,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
 
 /** Makes sure that the airdrop vault holds `total`, and releases its vested COS into it if that is needed. */
 async function requireFunds({ session, args }: RoleContext, token: TokenContracts, total: bigint): Promise<void> {
-  const [cos, wallet] = [await token.cos.getAddress(), token.reserves.airdrop];
+  const cos = await token.cos.getAddress();
+  const wallet = token.reserves.airdrop;
   const held = await token.cos.balanceOf(token.airdropVault);
   if (held >= total || args.cancel === true) return;
   const vested = await wallet["releasable(address)"](cos);

@@ -74,7 +74,9 @@ function rowsOf(bytes: Uint8Array): readonly Row[] | BadLine {
   const rows: Row[] = [];
   try {
     parse(text.replaceAll(/\r\n?/g, "\n"), {
-      ...{ delimiter, trim: true, relax_column_count: true },
+      delimiter,
+      trim: true,
+      relax_column_count: true,
       on_record: (cells, { lines }) =>
         void (cells.some(Boolean) && rows.push({ line: lines, cells, mayGroupWithPoints: delimiter === ";" })),
     });
@@ -88,7 +90,8 @@ function rowsOf(bytes: Uint8Array): readonly Row[] | BadLine {
 /** Finds the columns by their headings. Unless each is named exactly once, the list must be `account,amount`. */
 function columnsOf(heading: readonly string[]): Columns {
   const named = (pattern: RegExp): number[] => heading.flatMap((cell, at) => (pattern.test(cell) ? [at] : []));
-  const [[account, ...accounts], [amount, ...amounts]] = [named(HEADINGS.account), named(HEADINGS.amount)];
+  const [account, ...accounts] = named(HEADINGS.account);
+  const [amount, ...amounts] = named(HEADINGS.amount);
   const isClear = account !== undefined && amount !== undefined && account !== amount;
   return isClear && accounts.length + amounts.length === 0
     ? { account, amount, count: heading.length }
@@ -102,8 +105,9 @@ function entryOf(
   unit: Unit,
 ): AirdropEntry | string {
   const [address = "", amount = ""] = [cells[columns.account], cells[columns.amount]];
-  if (cells.length !== columns.count)
+  if (cells.length !== columns.count) {
     return `expected ${columns.count} columns, with an address and an amount, but found ${cells.length}`;
+  }
   if (!/^0x[0-9a-fA-F]{40}$/.test(address)) return `"${address}" is not an address (0x and 40 hex digits)`;
   let account: string;
   try {
@@ -112,13 +116,16 @@ function entryOf(
     return `"${address}" does not match its checksum: check its digits and their case`;
   }
   if (account === ZeroAddress) return "the zero address cannot be a recipient";
-  if (/^[\d.,]+e[+-]?\d+$/i.test(amount))
+  if (/^[\d.,]+e[+-]?\d+$/i.test(amount)) {
     return `"${amount}" may have been rounded by a spreadsheet: format the column as text, and export it again`;
-  if (mayGroupWithPoints && /^[1-9]\d{0,2}\.\d{3}$/.test(amount))
+  }
+  if (mayGroupWithPoints && /^[1-9]\d{0,2}\.\d{3}$/.test(amount)) {
     return `"${amount}" is ambiguous: remove the point if it separates thousands, or add a zero if it starts decimals`;
+  }
   if (unit === "wei" && !/^\d{1,40}$/.test(amount)) return `"${amount}" is not a whole number of wei`;
-  if (!/^\d{1,40}(\.\d{1,18})?$/.test(amount))
+  if (!/^\d{1,40}(\.\d{1,18})?$/.test(amount)) {
     return `"${amount}" is not a valid amount: use a number such as 1200.5, with no separators and at most 18 decimals`;
+  }
   const wei = parseUnits(amount, UNITS[unit]);
   return wei === 0n ? "the amount must be greater than 0" : { account, amount: wei };
 }

@@ -39,8 +39,9 @@ withCommonParams(
   .addOptionalParam("royaltyTo", "Recipient of the royalty (default: the sender)")
   .addOptionalParam("uri", "URI of the item's metadata", "")
   .setAction(async (args: DefineArgs, hre): Promise<DefinedItem> => {
-    if (!Object.hasOwn(KIND, args.kind))
+    if (!Object.hasOwn(KIND, args.kind)) {
       throw new TaskError(`--kind ${args.kind}: expected character, item or equipment.`);
+    }
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
     const gameId = parseWhole("game", args.game);

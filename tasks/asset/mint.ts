@@ -31,8 +31,9 @@ withCommonParams(task("asset:mint", "Mints an item. Requires the game's develope
     const amount = parseWhole("amount", args.amount);
     const to = await session.accountOrSender("to", args.to);
     const parts = readAssetId(itemId);
-    if (parts === undefined || parts.serial !== 0n)
+    if (parts === undefined || parts.serial !== 0n) {
       throw new TaskError(`--item ${args.item}: not an item ID. Use the ID that asset:define printed.`);
+    }
     const { assets } = await openMarket(session);
 
     const data = assets.interface.encodeFunctionData("mint", [to, itemId, amount]);
@@ -46,7 +47,8 @@ withCommonParams(task("asset:mint", "Mints an item. Requires the game's develope
         if (event?.name === "TransferSingle") return [event.args.id];
         return event?.name === "TransferBatch" ? [...event.args.ids] : [];
       });
-    const [firstId, lastId] = [minted[0] ?? itemId, minted[minted.length - 1] ?? itemId];
+    const firstId = minted[0] ?? itemId;
+    const lastId = minted[minted.length - 1] ?? itemId;
     session.say(firstId === lastId ? `  id ${firstId}` : `  ids ${firstId} to ${lastId}`);
     session.say(`  supply is now ${await assets.supplyOf(itemId)}, with a cap of ${(await assets.itemOf(itemId)).cap}`);
     return { firstId, lastId };

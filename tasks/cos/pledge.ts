@@ -45,8 +45,9 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
     const amount = parseAmount("amount", args.amount, DECIMALS);
     const period = parseTerm(await pool.lockPeriods(), args.term);
     const { seconds: length, multiplierBps: multiplier, minimum } = period;
-    if (amount < minimum)
+    if (amount < minimum) {
       throw new TaskError(`--amount ${args.amount}: you must stake at least ${formatEther(minimum)} COS.`);
+    }
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
 
     const plain = pool.prepareStake(period, amount, { rewardsUntil });

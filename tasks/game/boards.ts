@@ -18,8 +18,9 @@ const hexBoard: Board = {
   draw: ({ state }) => Promise.resolve([`  state ${state}`]),
   async move(text) {
     const hex = text.startsWith("0x") ? text : `0x${text}`;
-    if (!isEncodableMove(hex))
+    if (!isEncodableMove(hex)) {
       throw new Error(`"${text}" is not a valid move. Enter at most ${MAX_MOVE_BYTES} bytes of hex.`);
+    }
     return Promise.resolve(hex);
   },
 };

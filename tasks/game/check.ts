@@ -19,16 +19,18 @@ interface CheckArgs {
 }
 
 async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<Uint8Array> {
-  if (args.rules.startsWith("0x"))
+  if (args.rules.startsWith("0x")) {
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
+  }
   if (args.noCompile !== true) await compile(hre);
   if (!(await hre.artifacts.artifactExists(args.rules))) {
     throw new TaskError(`--rules ${args.rules}: expected an address or the name of a compiled contract.`);
   }
   const { abi, deployedBytecode } = await hre.artifacts.readArtifact(args.rules);
   const missing = missingFunctions(abi as InterfaceAbi);
-  if (missing.length > 0)
+  if (missing.length > 0) {
     throw new TaskError(`${args.rules} does not implement the game interface. It is missing ${missing.join(", ")}.`);
+  }
   if (!isHexString(deployedBytecode)) {
     throw new TaskError(
       `${args.rules} links an external library, which game rules cannot do. Make the library's functions internal.`,

@@ -47,8 +47,9 @@ export const terminalLiarsDice: Board = {
     if (FOLLOW_UPS.includes(word)) return followUp(word, position);
     if (word === "doubt") return moveOf(liarsDice, word, position);
     const bid = /^(\d{1,2})x([1-6])$/.exec(word);
-    if (bid === null)
+    if (bid === null) {
       throw new Error(`"${text}" is not a valid move. Enter roll, mix, a bid such as 3x5, doubt or show.`);
+    }
     return moveOf(liarsDice, { quantity: Number(bid[1]), face: Number(bid[2]) }, position);
   },
 };
@@ -57,7 +58,8 @@ async function followUp(word: string, position: Position): Promise<string> {
   const hint = terminalLiarsDice.hint(position);
   if (word !== hint) throw new Error(`"${word}" is not allowed in this phase. Expected move: ${hint}.`);
   const move = await followUpOf(liarsDice, position);
-  if (move === undefined)
+  if (move === undefined) {
     throw new Error("You have already made this move, or you are out of the game. Wait for the other players.");
+  }
   return move;
 }

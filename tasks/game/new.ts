@@ -33,8 +33,9 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
     const game = { contract: `contracts/games/${args.name}.sol`, test: `test/games/${args.name}.test.ts` };
     const root = hre.config.paths.root;
     for (const path of Object.values(game)) {
-      if (await exists(join(root, path)))
+      if (await exists(join(root, path))) {
         throw new TaskError(`${path} already exists, so nothing was written. Choose another --name.`);
+      }
     }
     // Check the source files too, because there are no artifacts before the first compilation.
     const sources = await readdir(hre.config.paths.sources, { recursive: true });

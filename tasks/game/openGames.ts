@@ -9,8 +9,9 @@ import type { Session } from "../session";
 /** Connects to the game contracts, and throws if this chain has none. */
 export async function openGames(session: Session): Promise<GameContracts> {
   const { games } = await openDeployment(session);
-  if (games === undefined)
+  if (games === undefined) {
     throw new TaskError(`Games are on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  }
   return games;
 }
 

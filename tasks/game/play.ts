@@ -108,12 +108,14 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const moveSeconds = parseNumber("move-time", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
   const max = await engine.MAX_LIFE_SECONDS();
-  if (lifeSeconds > max)
+  if (lifeSeconds > max) {
     throw new TaskError(`--life ${lifeSeconds}: a game can last at most ${max} seconds. Choose a shorter duration.`);
+  }
   const players = parseNumber("players", args.players);
   if (players > 16n) throw new TaskError(`--players ${players}: a session can have at most 16 players.`);
-  if (!isEncodableMove(args.setup))
+  if (!isEncodableMove(args.setup)) {
     throw new TaskError(`--setup ${args.setup}: expected at most ${MAX_MOVE_BYTES} bytes of hex.`);
+  }
   const invitations = (args.invite ?? "")
     .split(",")
     .filter((entry) => entry.trim() !== "")

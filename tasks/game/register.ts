@@ -68,7 +68,8 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
     const event = eventIn(receipt, registry, GAME_REGISTRY, "GameRegistered");
-    const [gameId, copy] = [event.gameId as bigint, event.rules as string];
+    const gameId = event.gameId as bigint;
+    const copy = event.rules as string;
     session.say(`  game ${gameId}, rules contract ${copy}`);
     return { gameId, rules: copy };
   });

@@ -37,8 +37,9 @@ export const terminalRockPaperScissors: Board = {
     const word = text.toLowerCase();
     if (word === "open") return opening(position);
     const choice = HANDS.find((each) => each === word);
-    if (choice === undefined)
+    if (choice === undefined) {
       throw new Error(`"${text}" is not a valid move. Enter rock, paper, scissors, or open to reveal your choice.`);
+    }
     return moveOf(rockPaperScissors, choice, position);
   },
 };

@@ -63,8 +63,9 @@ withAccount(
   .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const to = await session.account("to", args.to);
-    if (to === ZeroAddress)
+    if (to === ZeroAddress) {
       throw new TaskError(`--to ${to}: the zero address cannot own an account, because nobody has its key.`);
+    }
     const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
     await session.confirm(
       `Transfer account ${account.index}, with its balances, items and seats, to ${to}. Its session keys are ` +

@@ -14,10 +14,11 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const entries = await changeGame(session, layer2, "closeGame", parseNumber("game", args.game));
-    if (entries.length === 0)
+    if (entries.length === 0) {
       throw new TaskError(
         `--game ${args.game}: the game is not open on layer 2 in any asset, so there is nothing to close.`,
       );
+    }
     return entries;
   });
 
@@ -27,10 +28,11 @@ withSequencer(withCommonParams(task("layer2:reopen-game", "Lets a reinstated gam
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const entries = await changeGame(session, layer2, "reopenGame", parseNumber("game", args.game));
-    if (entries.length === 0)
+    if (entries.length === 0) {
       throw new TaskError(
         `--game ${args.game}: the game is not closed on layer 2 in any asset, so there is nothing to reopen.`,
       );
+    }
     return entries;
   });
 

@@ -61,8 +61,9 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     gameId === undefined
       ? await marketOf(layer2, parseWhole("item", args.item ?? ""), asset)
       : (await onLayer2(() => sequencer.games())).find((game) => game.gameId === gameId && game.asset === asset.number);
-  if (leaf === undefined)
+  if (leaf === undefined) {
     throw new TaskError(`This game or item is not listed on layer 2 in ${args.asset}. Check --asset.`);
+  }
   const { amount, earner } = earningsOf(leaf);
   if (amount === 0n) throw new TaskError(`There is nothing to collect for ${earner} in ${args.asset}.`);
   await session.confirm(`Collect ${asset.show(amount)} that ${earner} has earned`);
@@ -70,8 +71,9 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     sequencer.submit([encodeTransaction({ kind: "CollectFees", leaf: leaf.index })]),
   );
   const exit = result !== undefined && "status" in result ? result.leaves[0] : undefined;
-  if (exit === undefined)
+  if (exit === undefined) {
     throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
+  }
   session.say(`  Started withdrawal ${exit}. When its batch is final, pay it out with:`);
   session.say(`  npx hardhat layer2:collect --network ${session.network} --claim ${exit}`);
   return exit;
@@ -80,12 +82,14 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
 async function claim(session: Session, { contracts, sequencer }: Layer2, exit: number): Promise<number> {
   const { vault } = contracts;
   const leaf = await onLayer2(() => sequencer.leaf(exit));
-  if (leaf?.kind !== "FeeExit" && leaf?.kind !== "MarketExit")
+  if (leaf?.kind !== "FeeExit" && leaf?.kind !== "MarketExit") {
     throw new TaskError(`--claim ${exit}: this leaf is not a withdrawal of collected earnings.`);
+  }
   if (await vault.isClaimed(exit)) throw new TaskError(`Withdrawal ${exit} has already been paid.`);
   const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
-  if (evidence === undefined)
+  if (evidence === undefined) {
     throw new TaskError(`The batch of withdrawal ${exit} is not final yet. Try again after its challenge period.`);
+  }
   const { amount, earner } = earningsOf(leaf);
   const { show } = await assetOf(session, contracts, leaf.asset);
   const data = vault.interface.encodeFunctionData("claimFees", [evidence.batch, evidence] as never);

@@ -26,11 +26,13 @@ withSequencer(
     const { rollup, vault } = contracts;
     const index = parseLeaf("exit", args.exit);
     const exit = await onLayer2(() => sequencer.leaf(index));
-    if (exit?.kind !== "Exit")
+    if (exit?.kind !== "Exit") {
       throw new TaskError(`--exit ${index}: leaf ${index} is not a withdrawal of BNB or a token.`);
+    }
     const evidence = await onLayer2(() => sequencer.proof(index, "posted"));
-    if (evidence?.leaf !== exitBytes(exit))
+    if (evidence?.leaf !== exitBytes(exit)) {
       throw new TaskError(`Withdrawal ${index} is not in a posted batch yet. Try again later.`);
+    }
     const hash = await provenBatch(contracts, evidence);
     const { address: token, show } = await assetOf(session, contracts, exit.asset);
     const amount = exit.amount - exit.fee;

@@ -43,20 +43,20 @@ withSpending(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const asset = await openAsset(session, layer2.contracts, args.asset);
-    const [key, scope, budget] = [
-      parseAccount("key", args.key),
-      parseScope(args.scope),
-      asset.parse("budget", args.budget),
-    ];
+    const key = parseAccount("key", args.key);
+    const scope = parseScope(args.scope);
+    const budget = asset.parse("budget", args.budget);
     const gameId = args.game === undefined ? 0n : parseNumber("game", args.game);
     const hasItems = (scope & SCOPE.Items) !== 0;
-    if (gameId !== 0n && hasItems)
+    if (gameId !== 0n && hasItems) {
       throw new TaskError(
         `--scope ${args.scope}: a key that is restricted by --game cannot have the items permission.`,
       );
+    }
     const slot = args.slot === undefined ? undefined : Number(parseNumber("slot", args.slot));
-    if (slot !== undefined && slot > MAX_KEYS)
+    if (slot !== undefined && slot > MAX_KEYS) {
       throw new TaskError(`--slot ${slot}: an account has only ${MAX_KEYS} key slots.`);
+    }
     const expiry = await timeAfter(session, "seconds", args.seconds);
     const account = await openAccount(session, layer2, asset.number, args.account);
     await session.confirm(
@@ -95,8 +95,9 @@ withAccount(
 function parseScope(text: string): number {
   return text.split(",").reduce((scope, name) => {
     const [, bit] = Object.entries(SCOPE).find(([known]) => known.toLowerCase() === name) ?? [];
-    if (bit === undefined)
+    if (bit === undefined) {
       throw new TaskError(`--scope ${text}: expected games, transfers or items, separated by commas.`);
+    }
     return scope | bit;
   }, 0);
 }

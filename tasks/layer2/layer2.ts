@@ -76,10 +76,11 @@ export function withAccount(definition: ConfigurableTaskDefinition): Configurabl
 
 export async function openRollup(session: Session): Promise<RollupContracts> {
   const { rollup } = await openDeployment(session);
-  if (rollup === undefined)
+  if (rollup === undefined) {
     throw new TaskError(
       `Cannot continue: layer 2 is on the home chain, not on ${session.network}. Set --network to the home chain.`,
     );
+  }
   return rollup;
 }
 
@@ -87,8 +88,9 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
   const baseUrl = sequencerUrl(args);
-  if (baseUrl === undefined)
+  if (baseUrl === undefined) {
     throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
+  }
   const sequencer = new SequencerApi(baseUrl, fetch);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
@@ -257,7 +259,8 @@ export function balancesIn(accounts: readonly L2Holder[], asset: number): readon
 
 export function parseLeaf(key: string, value: string): number {
   const leaf = parseWhole(key, value);
-  if (leaf === 0n || leaf >= 1n << 32n)
+  if (leaf === 0n || leaf >= 1n << 32n) {
     throw new TaskError(`--${key} ${value}: a leaf index must be between 1 and 2^32 - 1.`);
+  }
   return Number(leaf);
 }

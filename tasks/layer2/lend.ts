@@ -73,7 +73,8 @@ async function registeredGame(session: Session, text: string): Promise<bigint> {
   const gameId = parseNumber("game", text);
   const { games } = await openDeployment(session);
   const count = (await games?.registry.gameCount()) ?? 0n;
-  if (gameId === 0n || gameId > count)
+  if (gameId === 0n || gameId > count) {
     throw new TaskError(`--game ${text}: this game does not exist. Check the game ID, or register the game first.`);
+  }
   return gameId;
 }

@@ -54,14 +54,17 @@ export async function openTable(
   if (moveSeconds < PROTECTED_MOVE_SECONDS) {
     const { fastStakes } = await onLayer2(() => layer2.sequencer.info());
     const max = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
-    if (stake > max)
+    if (stake > max) {
       throw new TaskError(`--stake ${args.stake}: this sequencer limits wagers at fast tables to ${asset.show(max)}.`);
+    }
   }
   const players = Number(parseNumber("players", args.players));
-  if (players < 2 || players > MAX_PLAYERS)
+  if (players < 2 || players > MAX_PLAYERS) {
     throw new TaskError(`--players ${players}: a session must have 2 to ${MAX_PLAYERS} players.`);
-  if (!isEncodableMove(args.setup))
+  }
+  if (!isEncodableMove(args.setup)) {
     throw new TaskError(`--setup ${args.setup}: expected at most ${MAX_MOVE_BYTES} bytes of hex.`);
+  }
   const item = await shownItem(account, args);
   const startBy = await timeAfter(session, "start-in", args.startIn);
   const guests = await guestsOf(session, args, players);

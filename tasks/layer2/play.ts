@@ -83,8 +83,9 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
     if ((args.game === undefined) === (args.session === undefined)) {
       throw new TaskError("Specify either --game to open a session, or --session to join or continue one.");
     }
-    if (args.sign === true && args.move === undefined)
+    if (args.sign === true && args.move === undefined) {
       throw new TaskError("--sign requires --move. Specify the move to sign.");
+    }
     const given = args.session === undefined ? undefined : await sessionAt(layer2, parseLeaf("session", args.session));
     const asset =
       given === undefined
@@ -271,10 +272,11 @@ class L2Player implements Seat<L2Table> {
 
   private async seat(): Promise<number> {
     const { seat } = await this.table();
-    if (seat === undefined)
+    if (seat === undefined) {
       throw new TaskError(
         `Account ${this.account.index} has no seat in session ${this.index}. Use the account that joined it.`,
       );
+    }
     return seat;
   }
 

@@ -78,7 +78,8 @@ saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or be
   .setAction(async (args: SaleArgs & { readonly validFor: string }, hre): Promise<Receipt> => {
     const sale = await openSale(hre, args);
     const { session, asset, account, amount } = sale;
-    const [id, max] = [parseWhole("item", args.item), asset.parse("price", args.price)];
+    const id = parseWhole("item", args.item);
+    const max = asset.parse("price", args.price);
     if (amount === 0n) throw new TaskError("--amount 0: the quantity must be greater than 0.");
     const found = await cheapest(sale, id, max);
     if (found === undefined) {
@@ -102,7 +103,8 @@ saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or be
  */
 async function cheapest({ session, layer2, asset, account, amount }: Sale, id: bigint, max: bigint) {
   const { sequencer } = layer2;
-  const [market, now] = [await marketOf(layer2, id, asset), await session.time()];
+  const market = await marketOf(layer2, id, asset);
+  const now = await session.time();
   const own = await onLayer2(() => sequencer.account(account.index));
   let best: { readonly index: number; readonly price: bigint } | undefined;
   for await (const { index, offer, account: seller } of itemsIn((after) => sequencer.offersOf(id, after))) {

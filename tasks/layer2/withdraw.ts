@@ -56,8 +56,9 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
   const receiver = await session.accountOrSender("to", args.to);
   const fee = asset.parse("fee", args.fee);
-  if (fee >= amount)
+  if (fee >= amount) {
     throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);
+  }
   const feeNote = fee === 0n ? "" : `, with a fast withdrawal fee of ${asset.show(fee)}`;
   await session.confirm(`Withdraw ${asset.show(amount)} from layer 2 to ${receiver}${feeNote}`);
   const offer = fillOffer(fee, await session.time());
@@ -69,11 +70,12 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
       "batch is posted. Then claim it with:",
   );
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
-  if (fee > 0n)
+  if (fee > 0n) {
     session.say(
       `  For six hours, anyone can fill it with: ` +
         `npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
     );
+  }
   return { exits: [exit] };
 }
 
@@ -118,8 +120,9 @@ async function describeExit(
   exit: number,
 ): Promise<string> {
   const leaf = await onLayer2(() => sequencer.leaf(exit));
-  if (leaf?.kind === "ItemExit")
+  if (leaf?.kind === "ItemExit") {
     return `withdrawal ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
+  }
   if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} is not a withdrawal.`);
   const { payer } = await contracts.vault.fillOf(keccak256(exitBytes(leaf)));
   const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who filled it`;

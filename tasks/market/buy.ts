@@ -33,10 +33,11 @@ withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell
     const left = await here.market.remaining(order);
     if (left === 0n) throw new TaskError(`The order in ${args.order} is already filled or cancelled.`);
     const amount = args.amount === undefined ? left : parseWhole("amount", args.amount);
-    if (amount === 0n || amount > left)
+    if (amount === 0n || amount > left) {
       throw new TaskError(
         `Invalid --amount ${amount}. Choose a quantity from 1 to ${left}, which is what remains of the order.`,
       );
+    }
     const currency = await openCurrency(session, order.token);
     const total = order.unitPrice * amount;
     const asks = order.side === SIDE.ask;
@@ -49,7 +50,8 @@ withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell
     await submit(session, what, call);
     const { address } = await session.signer();
     session.say(`  you now own ${await here.assets.balanceOf(address, order.id)} of this asset`);
-    if (!asks && order.token === ZeroAddress)
+    if (!asks && order.token === ZeroAddress) {
       session.say("  the market holds your proceeds; withdraw them with payouts --withdraw");
+    }
     return { amount, total, left: left - amount };
   });

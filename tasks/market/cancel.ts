@@ -26,14 +26,16 @@ withCommonParams(task("market:cancel", "Cancels one of your marketplace orders, 
       return;
     }
     const { order } = await loadOrder(args.order, here);
-    if (order.maker !== address)
+    if (order.maker !== address) {
       throw new TaskError(
         `Cannot cancel the order in ${args.order} because it was created by ${order.maker}, and you are sending from ` +
           `${address}.`,
       );
+    }
     const left = await here.market.remaining(order);
-    if (left === 0n)
+    if (left === 0n) {
       throw new TaskError(`Cannot cancel the order in ${args.order} because it is already filled or cancelled.`);
+    }
     const currency = await openCurrency(session, order.token);
     const what = `Cancel the remainder of an order: ${formatOrder(order, left, currency)}`;
     await submit(session, what, here.market.cancel(order));

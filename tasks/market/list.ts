@@ -72,8 +72,9 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     if (args.out === undefined) session.say(text);
     else await writeFile(args.out, text);
     session.say(`  expires at ${formatTime(order.expiry)}; to cancel it earlier, run market:cancel`);
-    if (args.out !== undefined)
+    if (args.out !== undefined) {
       session.say(`  send ${args.out} to the other party, who can fill the order with market:buy`);
+    }
     return signed;
   });
 
@@ -93,8 +94,9 @@ async function fund(session: Session, here: Market, order: MarketOrder, currency
     );
     return approveAssets(session, here);
   }
-  if (order.token !== ZeroAddress)
+  if (order.token !== ZeroAddress) {
     return allowPayment(session, marketPayment(here, currency, order.unitPrice * order.amount));
+  }
   const deposit = await here.market.fund(order);
   if (deposit === undefined) return;
   await submit(

@@ -17,8 +17,9 @@ export interface Market {
 
 export async function openMarket(session: Session): Promise<Market> {
   const { games } = await openDeployment(session);
-  if (games === undefined)
+  if (games === undefined) {
     throw new TaskError(`The marketplace is not deployed on ${session.network}. Set --network to the home chain.`);
+  }
   const market = new MarketClient(session.provider, addressesOf(await loadDeploymentFile(session)));
   return { market, assets: games.assets };
 }
@@ -26,8 +27,9 @@ export async function openMarket(session: Session): Promise<Market> {
 /** Loads an order file. Throws if the order is for a different marketplace. */
 export async function loadOrder(path: string, { market: { venue } }: Market): Promise<SignedOrder> {
   const signed = readOrderFile(String(await fileAt("order", path)));
-  if (signed === undefined)
+  if (signed === undefined) {
     throw new TaskError(`Cannot use --order ${path} because it is not an order file created by market:list.`);
+  }
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {
     throw new TaskError(

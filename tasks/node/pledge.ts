@@ -32,8 +32,9 @@ withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const kind = NODE_KINDS.find((each) => each === args.kind);
-    if (kind === undefined)
+    if (kind === undefined) {
       throw new TaskError(`Invalid --kind ${args.kind}. Expected one of: ${NODE_KINDS.join(", ")}.`);
+    }
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     return pledgeNode(session, pool, kind, rewardsUntil);
   });

@@ -25,8 +25,9 @@ withCommonParams(task("node:repledge", "Renews a node stake whose lock period ha
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const { id: position, principal: amount, end } = await ownPosition(session, pool, args.position);
-    if ((await session.time()) < end)
+    if ((await session.time()) < end) {
       throw new TaskError(`Position ${position} is still locked. It can be renewed from ${formatTime(end)} onward.`);
+    }
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const what = `Lock the ${formatEther(amount)} BNB of position ${position} for another 730 days`;
     const receipt = await submit(session, what, pool.prepareRenew(position, rewardsUntil));

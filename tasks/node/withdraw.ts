@@ -17,11 +17,12 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
     const { pool } = await openNodes(session);
     const { id: position, principal: amount, withdrawableAt: free } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has no BNB left to withdraw.`);
-    if (free === NEVER)
+    if (free === NEVER) {
       throw new TaskError(
         `Position ${position} is a validator's collateral. It cannot be withdrawn until the validator has left and ` +
           "been closed.",
       );
+    }
     if ((await session.time()) < free) {
       throw new TaskError(
         `The stake is still locked. ${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} onward.`,

@@ -34,13 +34,17 @@ export async function findHoldings(
   const tokens = new Set([ZeroAddress, deploymentFile.contracts.COSToken?.address ?? ZeroAddress]);
   const items = new Set<bigint>();
   if (splitter === undefined || games === undefined || rollup === undefined) return { tokens: [...tokens], items: [] };
-  const [{ channels }, { vault }] = [games, rollup];
+  const { channels } = games;
+  const { vault } = rollup;
   for (let asset = (await vault.assetCount()) - 1n; asset > 0n; asset--) tokens.add(await vault.tokenOf(asset));
-  for (const { event, args } of (deploymentFile.adminTxs ?? []).flatMap(({ events }) => events))
+  for (const { event, args } of (deploymentFile.adminTxs ?? []).flatMap(({ events }) => events)) {
     if (event === "TokenAllowed") tokens.add(String(args.token));
-  const [history, first] = [logHistoryOf(session.provider), firstBlockOf(deploymentFile, "RevenueSplitter")];
+  }
+  const history = logHistoryOf(session.provider);
+  const first = firstBlockOf(deploymentFile, "RevenueSplitter");
   const from = all ? first : await history.blockBefore(RECENT_SECONDS, first);
-  const [deferred, itemsOwed] = [channels.interface.getEvent("PayoutDeferred"), vault.interface.getEvent("ItemsOwed")];
+  const deferred = channels.interface.getEvent("PayoutDeferred");
+  const itemsOwed = vault.interface.getEvent("ItemsOwed");
   const address = [await channels.getAddress(), await vault.getAddress()];
   const topics = [[deferred.topicHash, itemsOwed.topicHash], zeroPadValue(account, 32)];
   const owed = await history.search({ address, topics }, { from });

@@ -57,6 +57,7 @@ async function withdrawAll(session: Session, payouts: readonly Payout[], to: str
     if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
     else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
   }
-  if (failures.length > 0)
+  if (failures.length > 0) {
     throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
+  }
 }

@@ -34,11 +34,12 @@ withRoleParams(task("qcp:add-lane", "Permanently opens a lane to the gateway on 
       maxBytes: parseWhole("max-bytes", args.maxBytes),
     };
     const { gateway, deploymentFile } = await openDeployment(session);
-    if (chainId === session.chainId)
+    if (chainId === session.chainId) {
       throw new TaskError(
         `Cannot add a lane to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the ` +
           "other chain.",
       );
+    }
     if ((await gateway.laneChainIds()).includes(chainId)) {
       const { remoteGateway } = await gateway.laneState(chainId);
       const isRecorded = deploymentFile.lanes.some((lane) => lane.chainId === chainId.toString());

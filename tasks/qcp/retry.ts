@@ -46,8 +46,9 @@ async function messageOf(
   gateway: GatewayClient,
 ): Promise<{ readonly chainId: bigint; readonly packed: string }> {
   if (args.message !== undefined) {
-    if (args.chain === undefined)
+    if (args.chain === undefined) {
       throw new TaskError("--chain is missing. With --message, set it to the ID of the chain that sent the message.");
+    }
     const chainId = parseChainId("chain", args.chain);
     await remoteGatewayOf(gateway, chainId);
     try {

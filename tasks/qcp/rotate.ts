@@ -46,8 +46,9 @@ async function publish(
 ): Promise<RotationDone> {
   const from = await registry.publishableFrom();
   const now = await session.time();
-  if (now < from)
+  if (now < from) {
     throw new TaskError(`The next epoch is not yet due. It can be published from ${formatTime(from)} onward.`);
+  }
   const signers = await registry.activeSigners();
   const call = { to: await registry.getAddress(), data: registry.interface.encodeFunctionData("publishEpoch") };
   const receipt = await submit(session, `Publish an epoch of ${signers.length} signers`, call);

@@ -47,7 +47,8 @@ withCommonParams(task("qcp:status", "Shows the status of a cross-chain message, 
 
 async function message(session: Session, id: string): Promise<MessageStatus> {
   const gateway = await openGateway(session);
-  const [[source, target], seq] = [parseMessageId(id), messageIdSeq(id)];
+  const [source, target] = parseMessageId(id);
+  const seq = messageIdSeq(id);
   if (source === session.chainId) {
     const status = SOURCE_STATUS[await gateway.status(id)];
     session.say(`message ${seq} from here to chain ${target}: ${status}`);
@@ -76,7 +77,8 @@ async function lanes(
   { gateway, validatorRegistry }: DeployedContracts,
 ): Promise<readonly LaneStatus[]> {
   const epoch = await gateway.currentEpoch();
-  const [validUntil, signers] = [await gateway.epochValidUntil(epoch), await gateway.signersOf(epoch)];
+  const validUntil = await gateway.epochValidUntil(epoch);
+  const signers = await gateway.signersOf(epoch);
   session.say(`chain ${session.chainId}, gateway ${await gateway.getAddress()}`);
   if (epoch === 0n) {
     session.say("no signer set yet: it is published once the operators have registered (qcp:rotate)");
@@ -93,7 +95,8 @@ async function lanes(
   }
   if (validatorRegistry !== undefined) {
     const due = await validatorRegistry.publishableFrom();
-    const [active, min] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_ACTIVE_VALIDATORS()];
+    const active = await validatorRegistry.activeSigners();
+    const min = await validatorRegistry.MIN_ACTIVE_VALIDATORS();
     const few = `once ${min} operators are registered and active (${active.length} are)`;
     const when = BigInt(active.length) < min ? few : fromWhenOn(due, await session.time());
     session.say(`this is the validators' home chain: the next epoch can be published ${when}`);

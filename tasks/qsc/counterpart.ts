@@ -30,7 +30,8 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
     links.some((link) => BigInt(link.chainId) === session.chainId && link.counterpart === token),
   );
   if (lockbox !== undefined) return lockbox.address;
-  const [address, network] = [deploymentFile?.contracts.QSCFactory?.address, networkOf(session, chainId)];
+  const address = deploymentFile?.contracts.QSCFactory?.address;
+  const network = networkOf(session, chainId);
   if (address === undefined || network === undefined) {
     throw new TaskError(
       `--counterpart is missing, and there is no deployment file or configured network for chain ${chainId} to ` +
@@ -54,7 +55,8 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
       );
     }
     // Any issuer can take an unused symbol, and a malicious counterpart could drain this side of the bridge.
-    const [issuer, sender] = [await factory.issuerOf(found), await session.signerAtHand()];
+    const issuer = await factory.issuerOf(found);
+    const sender = await session.signerAtHand();
     if (issuer === sender?.address) return found;
     throw new TaskError(
       `--counterpart is missing. The token ${symbol} on chain ${chainId} is ${found}, but it was created by ` +
@@ -89,12 +91,14 @@ export async function requireCounterpart(session: Session, terms: CounterpartTer
   const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {
     const code = await provider.getCode(counterpart);
-    if (!isCodeOf(code, qsc))
+    if (!isCodeOf(code, qsc)) {
       reject(`its bytecode is not that of this build's QSC contract (checked through ${named})`);
+    }
     const there = await connect("QSC", counterpart, provider, session.artifacts);
     const home = await there.HOME_CHAIN_ID();
-    if (home !== session.chainId)
+    if (home !== session.chainId) {
       reject(`its origin is chain ${home} instead of this chain, so more of it could be issued there`);
+    }
     const scale = await there.decimals();
     if (scale !== decimals) reject(`it has ${scale} decimals, but the token on this chain has ${decimals}`);
     const through = await there.GATEWAY();

@@ -59,9 +59,11 @@ withCommonParams(
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
     const recipient = await session.account("to", args.to);
-    const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
-    if (gas < EXCHANGE_GAS)
+    const wait = parseWhole("wait", args.wait);
+    const gas = parseWhole("gas", args.gas);
+    if (gas < EXCHANGE_GAS) {
       throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
+    }
     const { token, bridge } = await openBridge(session, args.token, chainId);
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);

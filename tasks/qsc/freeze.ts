@@ -28,7 +28,8 @@ for (const [verb, method, description] of [
       const { data } = await token[method].populateTransaction(account, amount);
       const what = `${verb} ${unit.show(amount)} of ${account}`;
       await actForTokenRole({ session, args }, token, ["FREEZER_ROLE"], what, data);
-      const [frozen, spendable] = [await token.frozenAmount(account), await token.spendable(account)];
+      const frozen = await token.frozenAmount(account);
+      const spendable = await token.spendable(account);
       session.say(`  ${unit.show(frozen)} frozen, ${unit.show(spendable)} spendable`);
       return { frozen, spendable };
     });

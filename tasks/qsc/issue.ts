@@ -23,7 +23,8 @@ withSafeParam(task("qsc:issue", "Issues more of a token on its origin chain, up 
     const amount = unit.parse("amount", args.amount);
     const data = token.interface.encodeFunctionData("issue", [to, amount]);
     await actForTokenRole({ session, args }, token, ["BANKER_ROLE"], `Issue ${unit.show(amount)} to ${to}`, data);
-    const [balance, issued] = [await token.balanceOf(to), await token.issued()];
+    const balance = await token.balanceOf(to);
+    const issued = await token.issued();
     session.say(`  ${to} has ${unit.show(balance)}; ${unit.show(issued)} issued in all`);
     return { balance, issued };
   });

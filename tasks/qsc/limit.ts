@@ -51,10 +51,11 @@ withSafeParam(
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
     const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
-    if (inbound.window === 0n && from === 0n)
+    if (inbound.window === 0n && from === 0n) {
       throw new TaskError(
         `The token has no counterpart on chain ${chainId}. Check --chain, or link one with qsc:link.`,
       );
+    }
     session.say(`chain ${chainId} may release ${formatInboundLimit(unit, inbound)}`);
     session.say(`  ${unit.show(available)} of it are left now`);
     if (from !== 0n) {

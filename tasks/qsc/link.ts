@@ -30,13 +30,16 @@ withInboundParams(
   .setAction(async (args: LinkArgs, hre): Promise<{ readonly transaction: string | undefined }> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    if (chainId === session.chainId)
+    if (chainId === session.chainId) {
       throw new TaskError(
         `Cannot link to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the other ` +
           "chain.",
       );
+    }
     const token = await openToken(session, args.token);
-    const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
+    const address = await token.getAddress();
+    const symbol = await symbolOf(token);
+    const unit = await unitOf(token);
     const isHome = args.counterpart === undefined && (await token.HOME_CHAIN_ID()) === chainId;
     const counterpart = await findCounterpart(session, {
       named: args.counterpart,

@@ -75,7 +75,9 @@ withInboundParams(
     const deployment = await openDeployment(session);
     const chainId = parseChainId("chain", args.chain);
     const token = await openExisting(session, deployment, args.token);
-    const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
+    const address = await token.getAddress();
+    const symbol = await symbolOf(token);
+    const unit = await unitOf(token);
     const gateway = await laneEnd(deployment, chainId);
     const counterpart = await findCounterpart(session, { named: args.counterpart, chainId, symbol, token: address });
     if (args.unchecked !== true) {
@@ -115,8 +117,9 @@ async function openExisting(
   { token: cos, qscFactory }: DeployedContracts,
   named: string,
 ): Promise<ContractTypes["QSC"]> {
-  if (named === "COS" && cos === undefined)
+  if (named === "COS" && cos === undefined) {
     throw new TaskError("COS is not deployed on this chain. To use --token COS, set --network to the home chain.");
+  }
   const address = named === "COS" ? await cos?.cos.getAddress() : parseAccount("token", named);
   const token = await openToken(session, address ?? "");
   if (BigInt(await qscFactory.issuerOf(token)) !== 0n) {

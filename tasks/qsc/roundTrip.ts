@@ -32,7 +32,9 @@ export async function simulateRoundTrip(
   session: Session,
   { token, holder, plan, link, gateway }: RoundTrip,
 ): Promise<void> {
-  const [unit, held, whole] = [await unitOf(token), await token.balanceOf(holder), 10n ** (await token.decimals())];
+  const unit = await unitOf(token);
+  const held = await token.balanceOf(holder);
+  const whole = 10n ** (await token.decimals());
   if (held === 0n) {
     throw new TaskError(
       `Cannot simulate the lockbox because ${holder} has none of the token. Set --holder to any account that holds ` +
@@ -65,9 +67,11 @@ export async function simulateRoundTrip(
   // An RPC endpoint that ignores the overrides calls an account without code, which returns empty data.
   if (response === "0x") throw rejection("the RPC endpoint does not support state overrides in eth_call");
 
-  const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];
-  if (gas > maxGas)
+  const gas = BigInt(response as string);
+  const { maxGas } = await gateway.laneState(link.chainId);
+  if (gas > maxGas) {
     throw rejection(`a transfer needs ${gas} gas, but a message on this lane can use at most ${maxGas}`);
+  }
   session.say(`simulated locking and unlocking ${unit.show(amount)} successfully`);
   if (gas > EXCHANGE_GAS) session.say(`  it used up to ${gas} gas, so bridging back may cost a higher fee`);
 }

@@ -15,8 +15,9 @@ export interface Revenue {
 
 export async function openRevenue(session: Session): Promise<Revenue> {
   const { revenueSplitter } = await openDeployment(session);
-  if (revenueSplitter === undefined)
+  if (revenueSplitter === undefined) {
     throw new TaskError("The revenue splitter is not deployed on this chain. Set --network to the home chain.");
+  }
   return { splitter: revenueSplitter, address: await revenueSplitter.getAddress() };
 }
 

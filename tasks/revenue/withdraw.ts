@@ -55,7 +55,8 @@ async function payTreasury(
       "--treasury cannot be combined with --to, --pool or --position, because it always pays the treasury.",
     );
   }
-  const [to, amount] = [await splitter.treasury(), await splitter.treasuryDue(token.address)];
+  const to = await splitter.treasury();
+  const amount = await splitter.treasuryDue(token.address);
   const data = splitter.interface.encodeFunctionData("payTreasury", [token.address]);
   await submit(session, `Pay ${token.show(amount)} to the treasury ${to}`, { to: address, data });
   return { to, amount };
@@ -67,7 +68,8 @@ async function claim(
   token: Currency,
   of: { readonly to: string; readonly pool: string; readonly position: string },
 ): Promise<Payment> {
-  const [name, position] = [parsePool(of.pool), parsePosition(of.position)];
+  const name = parsePool(of.pool);
+  const position = parsePosition(of.position);
   const before = await splitter.claimed(POOLS[name], position, token.address);
   const data = splitter.interface.encodeFunctionData("claim", [POOLS[name], position, token.address, of.to]);
   const what = `Pay the revenue earned so far by position ${position} in pool ${name} to ${of.to}`;

@@ -232,10 +232,11 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
     call,
     args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by],
   );
-  if (by === undefined)
+  if (by === undefined) {
     throw new TaskError(
       `Cannot cancel because nothing is scheduled for this call: ${what}. Run role:pending to list the scheduled calls.`,
     );
+  }
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
   const data = manager.interface.encodeFunctionData("cancel", [by, call.to, call.data]);

@@ -58,8 +58,9 @@ withRoleParams(
       );
     }
     const call = callOf(wanted, args.args);
-    if (wanted.fragment.name === "appointCouncil" && args.cancel !== true)
+    if (wanted.fragment.name === "appointCouncil" && args.cancel !== true) {
       await reviewCouncil(session, deploymentFile.deployer, getAddress(dataSlice(call.data, 16)));
+    }
     return actForRole({ session, args, deploymentFile }, formatCall(wanted, call), call);
   });
 

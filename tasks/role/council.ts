@@ -55,8 +55,9 @@ withSafeParam(
     const session = await openSession(hre, args);
     const { accessManager: manager, deploymentFile } = await openDeployment(session);
     const account = await session.account("account", args.account ?? deploymentFile.roleMembers?.multisig ?? "");
-    if ((await manager.suspendedUntil(account)) <= (await session.time()))
+    if ((await manager.suspendedUntil(account)) <= (await session.time())) {
       throw new TaskError(`${account} is not suspended. Run \`roles\` to list the suspended role members.`);
+    }
     const data = manager.interface.encodeFunctionData("liftSuspension", [account]);
     return actAsCouncil(session, args, manager, { what: `Lift the suspension of ${account}`, data });
   });
@@ -86,7 +87,8 @@ function actAsCouncil(
   { what, data }: { readonly what: string; readonly data: string },
 ): Promise<CouncilOutcome> {
   return withExplainedErrors(session, async () => {
-    const [council, expiresAt] = [await manager.council(), await manager.councilExpiresAt()];
+    const council = await manager.council();
+    const expiresAt = await manager.councilExpiresAt();
     if (expiresAt <= (await session.time()) || BigInt(council) === 0n) {
       throw new TaskError(
         "This chain has no security council, or its term has ended. ADMIN can appoint one with role:call " +

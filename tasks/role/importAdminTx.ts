@@ -33,10 +33,11 @@ export function sendAndImport(session: Session, what: string, call: Call): Promi
 /** Takes the deployment file's lock and imports the transaction with this hash. */
 export async function importAdminTxByHash(session: Session, hash: string): Promise<AdminTx | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
-  if (receipt === null)
+  if (receipt === null) {
     throw new TaskError(
       `The RPC endpoint does not know the transaction ${hash}. Check the hash and --network, and that it has been mined.`,
     );
+  }
   return withDeploymentLock(session.deploymentPath, () => importAdminTx(session, receipt));
 }
 

@@ -47,15 +47,19 @@ withCommonParams(
  */
 export async function listPending(session: Session, deployment: DeployedContracts, all: boolean) {
   const { accessManager: manager, deploymentFile } = deployment;
-  const [history, first] = [logHistoryOf(session.provider), firstBlockOf(deploymentFile, "AccessManager")];
-  const [functions, to] = [await restrictedFunctions(deploymentFile, session.artifacts), await history.head()];
+  const history = logHistoryOf(session.provider);
+  const first = firstBlockOf(deploymentFile, "AccessManager");
+  const functions = await restrictedFunctions(deploymentFile, session.artifacts);
+  const to = await history.head();
   const window = await history.blockBefore(
     (await longestDelay(session, deployment)) + (await manager.expiration()),
     first,
   );
   const saved = await loadSchedule(session, deploymentFile);
   const resumeAt = saved === undefined ? window : max(first, saved.to - REORG_BLOCKS);
-  const [seen, calls, pending] = [new Set<string>(), [] as ScheduledCall[], [] as PendingCall[]];
+  const seen = new Set<string>();
+  const calls = [] as ScheduledCall[];
+  const pending = [] as PendingCall[];
   const show = async (call: ScheduledCall): Promise<void> => {
     const operation = await manager.hashOperation(call.caller, call.target, call.data);
     const readyAt = seen.has(operation) ? 0n : await scheduleOf(manager, operation);

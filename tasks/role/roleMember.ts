@@ -21,8 +21,9 @@ export async function requiredRole(manager: Manager, { to, data }: Call): Promis
   const selector = dataSlice(data, 0, 4);
   const name = to === (await manager.getAddress()) ? manager.interface.getFunctionName(selector) : undefined;
   // The roles of OpenZeppelin's own functions are fixed, but those that the council's contract adds can be assigned.
-  if (name === undefined || name === "appointCouncil" || name === "replaceGuardian")
+  if (name === undefined || name === "appointCouncil" || name === "replaceGuardian") {
     return manager.getTargetFunctionRole(to, selector);
+  }
   if (name !== "grantRole" && name !== "revokeRole") return ADMIN_ROLE;
   const [role] = AbiCoder.defaultAbiCoder().decode(["uint64"], dataSlice(data, 4));
   return manager.getRoleAdmin(role as bigint);

@@ -34,15 +34,17 @@ export async function loadSchedule(session: Session, deploymentFile: DeploymentF
     const schedule = { from: BigInt(stored.from), to: BigInt(stored.to), calls: stored.calls };
     return stored.manager === managerOf(deploymentFile) ? schedule : undefined;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT")
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") {
       session.say(`The results of earlier runs in ${pathOf(session)} are ignored: ${describeError(error)}`);
+    }
     return undefined;
   }
 }
 
 /** Saves the schedule. A failure is only reported, because the list of calls is valid without the file. */
 export async function saveSchedule(session: Session, deploymentFile: DeploymentFile, { from, to, calls }: Schedule) {
-  const [path, partial] = [pathOf(session), `${session.deploymentPath}.${process.pid}.scheduled`];
+  const path = pathOf(session);
+  const partial = `${session.deploymentPath}.${process.pid}.scheduled`;
   try {
     await writeFile(
       partial,

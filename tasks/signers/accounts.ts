@@ -38,10 +38,12 @@ export async function accountsOf(
         "keystore, or SIGNER_RPC to the RPC URL of a wallet.",
     );
   }
-  if (second !== undefined)
+  if (second !== undefined) {
     throw new TaskError(`${first} and ${second} are both set, and each selects an account. Set only one of them.`);
-  if (first === "SIGNER_RPC")
+  }
+  if (first === "SIGNER_RPC") {
     return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider);
+  }
   if (first === "DEPLOYER_KEY") return hre.ethers.getSigners();
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
   const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };

@@ -99,8 +99,9 @@ export class EndpointSigner extends AbstractSigner {
   }
 
   private connected(): Provider {
-    if (this.provider === null)
+    if (this.provider === null) {
       throw new TaskError("The SIGNER_RPC signer is not connected to a provider for the network.");
+    }
     return this.provider;
   }
 }

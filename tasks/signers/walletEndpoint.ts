@@ -69,14 +69,16 @@ export class WalletEndpoint {
       );
     }
     const accounts = await explained(url, client.accounts(NEVER));
-    if (accounts === undefined)
+    if (accounts === undefined) {
       throw new TaskError(
         `SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`,
       );
-    if (accounts.length === 0)
+    }
+    if (accounts.length === 0) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`,
       );
+    }
     return new WalletEndpoint(client, accounts);
   }
 
@@ -85,8 +87,9 @@ export class WalletEndpoint {
       this.url,
       this.client.request(SIGNS, () => [transaction], NEVER),
     );
-    if (response === undefined)
+    if (response === undefined) {
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
+    }
     if (response.method === SENDS) return { hash: response.result as string };
     const raw = rawTransactionOf(response.result) as string;
     this.requireSame(Transaction.from(raw), transaction);
@@ -113,8 +116,9 @@ export class WalletEndpoint {
       this.url,
       this.client.request(["personal_sign"], () => [data, account], NEVER),
     );
-    if (response === undefined)
+    if (response === undefined) {
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
+    }
     return response.result as string;
   }
 
@@ -127,11 +131,12 @@ export class WalletEndpoint {
       BigInt(signed.value ?? 0) === BigInt(asked.value ?? 0) &&
       BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
       BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
-    if (!same)
+    if (!same) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} signed a different transaction from the one requested, so it was ` +
           "not sent.",
       );
+    }
   }
 }
 

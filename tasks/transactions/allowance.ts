@@ -61,8 +61,9 @@ async function lacksAllowance(
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const { address } = await session.signer();
   const balance = await erc20.balanceOf(address);
-  if (balance < amount)
+  if (balance < amount) {
     throw new TaskError(`Insufficient balance: ${address} has ${show(balance)}, but needs ${show(amount)}.`);
+  }
   if ((await erc20.allowance(address, payee)) >= amount) return false;
   if (call !== undefined) await requireApprovalAlone(session, call);
   return true;

@@ -16,24 +16,27 @@ export interface PositionArgs {
 export async function ownPosition(session: Session, pool: StakePoolClient, position: string): Promise<StakePosition> {
   const number = parseWhole("position", position);
   const last = await pool.lastPositionId();
-  if (number === 0n || number > last)
+  if (number === 0n || number > last) {
     throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);
+  }
   const found = await pool.position(number);
   const { address } = await session.signer();
-  if (found.owner !== address)
+  if (found.owner !== address) {
     throw new TaskError(
       `Position ${position} belongs to ${found.owner}, but you are sending from ${address}. Select its owner with --from.`,
     );
+  }
   return found;
 }
 
 /** Returns the position that a transaction created. Throws if there is none. */
 export function openedPosition(pool: StakePoolClient, receipt: TransactionReceipt): OpenedPosition {
   const opened = pool.openedPosition(receipt);
-  if (opened === undefined)
+  if (opened === undefined) {
     throw new TaskError(
       `Transaction ${receipt.hash} did not create a staking position. Inspect it in a block explorer.`,
     );
+  }
   return opened;
 }
 
@@ -46,8 +49,9 @@ export async function claimReward(
 ): Promise<bigint> {
   const { id: position, end } = await ownPosition(session, pool, args.position);
   const receiver = await session.accountOrSender("to", args.to);
-  if ((await session.time()) < end)
+  if ((await session.time()) < end) {
     throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
+  }
   const before = await cos.balanceOf(receiver);
   const what = `Claim the reward of position ${position} for ${receiver}`;
   await submit(session, what, pool.prepareClaim(position, receiver));

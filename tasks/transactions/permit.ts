@@ -29,7 +29,8 @@ export async function signPermit(
 ): Promise<Permit | undefined> {
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const signer = await session.signer();
-  const [owner, deadline] = [signer.address, (await session.time()) + PERMIT_SECONDS];
+  const owner = signer.address;
+  const deadline = (await session.time()) + PERMIT_SECONDS;
   try {
     const [name, separator, nonce] = await Promise.all([erc20.name(), erc20.DOMAIN_SEPARATOR(), erc20.nonces(owner)]);
     const domains = VERSIONS.map((version) => ({ name, version, chainId: session.chainId, verifyingContract: token }));

@@ -54,8 +54,9 @@ export async function submit(session: Session, what: string, call: Call): Promis
       const options = { signer, provider: session.provider, pollMs: session.live ? LIVE_POLL_MS : LOCAL_POLL_MS };
       const transaction = { ...requestOf(call), ...fees, gasLimit, nonce };
       const sent = await sendOnce({ ...options, onRetry }, transaction).catch((error: unknown) => {
-        if (error instanceof TransactionRejected && error.kind !== "insufficientFunds")
+        if (error instanceof TransactionRejected && error.kind !== "insufficientFunds") {
           throw rejected(what, nonce, error);
+        }
         // Whatever ended the last attempt, an earlier one may have reached the pool.
         throw isRepeated ? uncertain(what, nonce, nodeErrorOf(error).message, error) : error;
       });
@@ -126,7 +127,8 @@ function rejected(what: string, nonce: number, error: TransactionRejected): Task
 }
 
 async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
-  const [gas, min] = [withGasMargin(await signer.estimateGas(requestOf(call))), call.minGasLimit ?? 0n];
+  const gas = withGasMargin(await signer.estimateGas(requestOf(call)));
+  const min = call.minGasLimit ?? 0n;
   return gas > min ? gas : min;
 }
 
@@ -147,7 +149,8 @@ export function eventIn<Abi extends AbiTypes, Name extends EventName<Abi>>(
 ): Decoded<EventFields<Abi, Name>> {
   const { topicHash } = abi.getEvent(name);
   const log = logs.find(({ address, topics }) => address === contract.target && topics[0] === topicHash);
-  if (log === undefined)
+  if (log === undefined) {
     throw new TaskError(`Transaction ${hash} did not emit the expected ${name} event. Inspect it in a block explorer.`);
+  }
   return abi.decodeEventLog(name, log);
 }

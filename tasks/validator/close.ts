@@ -19,11 +19,12 @@ withCommonParams(
     const { registry, address } = await openRegistry(session);
     const validator = await session.account("validator", args.validator);
     const { status: present } = await registry.operatorOf(validator);
-    if (present !== STATUS.inactive)
+    if (present !== STATUS.inactive) {
       throw new TaskError(
         `Cannot close ${validator} because it is ${STATUS_LABELS[Number(present)]}. Only an inactive validator can ` +
           "be closed.",
       );
+    }
     const closableAt = await registry.closableAt(validator);
     if ((await session.time()) < closableAt) {
       throw new TaskError(

@@ -88,8 +88,9 @@ export async function keyWithConsent(
     const wallet = new Wallet(key);
     return { signer: wallet.address, consent: await consentOf(registry, operator, wallet) };
   }
-  if (args.signer === undefined)
+  if (args.signer === undefined) {
     throw new TaskError("The signing key is missing. Pass either --keystore, or both --signer and --consent.");
+  }
   const signer = parseAccount("signer", args.signer);
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);

@@ -46,7 +46,8 @@ async function show(session: Session, validators: Validators, account: string): 
   const operator = await registry.operatorOf(account);
   if (operator.status === STATUS.none) throw new TaskError(`${account} has never registered as a validator.`);
   const position = await nodes.boundPosition(account);
-  const [pool, own] = [await delegation.poolOf(account), await delegation.positionOf(account, account)];
+  const pool = await delegation.poolOf(account);
+  const own = await delegation.positionOf(account, account);
   const found: ValidatorStatus = {
     operator: account,
     status: STATUS_LABELS[Number(operator.status)] ?? "unknown",
@@ -75,7 +76,8 @@ async function reason(session: Session, { registry }: Validators, account: strin
   const { status, absence, inactiveSince } = await registry.operatorOf(account);
   if (status === STATUS.candidate) {
     const { expiresAt } = await registry.proposalOf(account);
-    const [votes, needed] = [await registry.presentVotes(account), await registry.votesNeeded(account)];
+    const votes = await registry.presentVotes(account);
+    const needed = await registry.votesNeeded(account);
     const until = (await session.time()) < expiresAt ? `until ${formatTime(expiresAt)}` : "expired";
     return `, has ${votes} of the ${needed} votes needed, ${until}`;
   }
@@ -90,7 +92,8 @@ async function showElection(
   all: readonly ValidatorStatus[],
 ): Promise<void> {
   const active = all.filter(({ status }) => status === "active").length;
-  const [next, due] = [await registry.nextActiveSetCandidate(), await registry.publishableFrom()];
+  const next = await registry.nextActiveSetCandidate();
+  const due = await registry.publishableFrom();
   session.say(`${active} of 21 places in the active set are taken, ${await registry.members()} members`);
   if (BigInt(next) !== 0n) session.say(`${next} is next to enter the active set`);
   session.say(`epoch ${await registry.latestEpoch()}; the next ${fromWhenOn(due, await session.time())}`);

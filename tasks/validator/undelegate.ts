@@ -25,8 +25,9 @@ withCommonParams(task("validator:undelegate", "Starts unbonding delegated COS, w
     const position = await delegation.delegation(validator, delegator);
     if (position.shares === 0n) throw new TaskError(`${delegator} has no COS delegated to ${validator}.`);
     const amount = args.amount === undefined ? position.bond : parseAmount("amount", args.amount, 18n);
-    if (amount > position.bond)
+    if (amount > position.bond) {
       throw new TaskError(`--amount ${args.amount} is too high. Your delegation is ${showCOS(position.bond)}.`);
+    }
     const call = await delegation.prepareUndelegate(position, amount);
     const what = `Undelegate ${showCOS(call.amount)} from ${validator}; it can still be slashed until it is withdrawn`;
     await submit(session, what, call);

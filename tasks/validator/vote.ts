@@ -23,10 +23,11 @@ withCommonParams(
     const candidate = await session.account("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
-    if (present !== STATUS.candidate)
+    if (present !== STATUS.candidate) {
       throw new TaskError(
         `Cannot vote because the account is not a candidate: ${candidate} is ${STATUS_LABELS[Number(present)]}.`,
       );
+    }
 
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
@@ -47,8 +48,9 @@ withCommonParams(
         );
       }
     }
-    if (await enough())
+    if (await enough()) {
       await send(`Admit ${candidate}, which has enough votes`, calls.encodeFunctionData("admit", [candidate]));
+    }
     const votes = await registry.presentVotes(candidate);
     const status = STATUS_LABELS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
     const needed = status === "candidate" ? ` of the ${await registry.votesNeeded(candidate)} needed` : "";

@@ -44,8 +44,9 @@ export async function publish(
   subjects: () => Promise<readonly SourceSubject[]>,
 ): Promise<readonly PublishedSource[]> {
   const { hre, chainId, provider, say } = session;
-  if (!session.live)
+  if (!session.live) {
     throw new TaskError(`Cannot verify contracts on the local chain ${chainId} because it has no block explorer.`);
+  }
   const read = new EnvironmentReader(process.env);
   const published = await withExplainedErrors(session, async () => {
     const apiKey = read.required("ETHERSCAN_API_KEY", "an etherscan.io API key, which works for all of its chains");

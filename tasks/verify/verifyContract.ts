@@ -62,8 +62,9 @@ async function findSubject(session: Session, request: VerifyRequest): Promise<So
 /** Returns the name of the compiled contract whose code is at an address. */
 async function findContract({ hre, provider, network }: Session, address: string): Promise<QualifiedName> {
   const code = await provider.getCode(address);
-  if (code === "0x")
+  if (code === "0x") {
     throw new TaskError(`There is no contract at ${address} on ${network}. Check the address and --network.`);
+  }
   const compilations = buildCompilations(hre.config.paths.artifacts);
   for (const name of (await hre.artifacts.getAllFullyQualifiedNames()) as QualifiedName[]) {
     const { deployedBytecode } = await hre.artifacts.readArtifact(name);

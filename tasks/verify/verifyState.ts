@@ -19,7 +19,8 @@ withLogParam(
   .addFlag("noCompile", "Skip compilation and use the existing artifacts")
   .setAction(async (args: LogArgs, hre): Promise<readonly Finding[]> => {
     const session = await openBuildSession(hre, args);
-    const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
+    const deploymentFile = await loadDeployed(session);
+    const parameters = await networkParameters(session);
     const { provider, artifacts } = session;
     const compilations = buildCompilations(hre.config.paths.artifacts);
     const commit = await checkedOut();

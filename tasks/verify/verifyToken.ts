@@ -15,17 +15,19 @@ withPublishParams(task("verify:token", "Publishes the source code of the tokens 
   .addParam("transaction", "Hash of the transaction in which the factory created the tokens")
   .setAction(async (args: VerifyTokenArgs, hre): Promise<readonly PublishedSource[]> => {
     const { transaction } = args;
-    if (!isHexString(transaction, 32))
+    if (!isHexString(transaction, 32)) {
       throw new TaskError(
         `Invalid --transaction ${transaction}. Expected a transaction hash: 32 bytes of 0x-prefixed hex.`,
       );
+    }
     const session = await openBuildSession(hre, args);
     const { provider } = session;
     return publish(session, args, async () => {
       const { qscFactory } = await openDeployment(session);
       const created = await tokenCreationsIn(qscFactory, provider, transaction);
-      if (created.length === 0)
+      if (created.length === 0) {
         throw new TaskError(`The factory created no token in transaction ${transaction}. Check --transaction.`);
+      }
       return Promise.all(created.map((creation) => tokenSubject(qscFactory, provider, creation)));
     });
   });

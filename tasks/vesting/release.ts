@@ -20,14 +20,17 @@ withCommonParams(task("vesting:release", "Releases vested COS to a vesting group
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly beneficiary: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const group = GROUPS.find((each) => each === args.group);
-    if (group === undefined)
+    if (group === undefined) {
       throw new TaskError(`Invalid --group ${args.group}. Expected one of: ${GROUPS.join(", ")}.`);
+    }
     const { cos, vesting, reserves } = await openCOS(session);
     const wallet = { ...vesting, ...reserves }[group];
-    const [token, beneficiary] = [await cos.getAddress(), await wallet.owner()];
+    const token = await cos.getAddress();
+    const beneficiary = await wallet.owner();
     const cliff = await wallet.cliff();
-    if ((await session.time()) < cliff)
+    if ((await session.time()) < cliff) {
       throw new TaskError(`The cliff has not been reached, so nothing is released before ${formatTime(cliff)}.`);
+    }
     const before = await cos.balanceOf(beneficiary);
     const held = await cos.balanceOf(wallet);
     const due = await wallet["releasable(address)"](token);

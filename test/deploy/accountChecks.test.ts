@@ -17,7 +17,8 @@ const UNUSED = namedWallet("an account on another chain").address;
 /** Parameters in which every account is what it should be, and some accounts that are not. */
 async function fixture() {
   const { deployer } = await parts();
-  const [multisig, council] = [await createSafe(deployer), await createSafe(deployer, "council")];
+  const multisig = await createSafe(deployer);
+  const council = await createSafe(deployer, "council");
   const user = await fundedAccount("an active account");
   await user.sendTransaction({ to: user });
   const home = await homeParameters({ multisig, council, guardian: user.address, allowEoaMultisig: false });
@@ -81,8 +82,9 @@ describe("checkAccounts", () => {
     it(`always rejects a ${key} that is another kind of contract [DEPLOY-10]`, async () => {
       const { parameters, token, contract, multisig } = await loadFixture(fixture);
       const singleton = ethers.getAddress(ethers.dataSlice(await ethers.provider.getStorage(multisig, 0), 12));
-      for (const account of [token, contract, singleton])
+      for (const account of [token, contract, singleton]) {
         expect((await rejection(check({ ...parameters, [field]: account, allowEoaMultisig: true }))).key).to.equal(key);
+      }
     });
   }
 
@@ -107,8 +109,9 @@ describe("checkAccounts", () => {
 
   it("rejects a council that the multisig's owners control", async () => {
     const { parameters, multisig } = await loadFixture(fixture);
-    for (const council of [multisig, await createSafe((await parts()).deployer)])
+    for (const council of [multisig, await createSafe((await parts()).deployer)]) {
       expect((await rejection(check({ ...parameters, council }))).key).to.equal("SECURITY_COUNCIL");
+    }
   });
 
   it("warns about a Safe's modules, and about a key that two accounts share", async () => {
@@ -116,8 +119,9 @@ describe("checkAccounts", () => {
     const shared = namedWallet("a member of both").address;
     await changeSafe(multisig, SAFE.encodeFunctionData("enableModule", [UNUSED]));
     await changeSafe(multisig, SAFE.encodeFunctionData("addOwnerWithThreshold", [eoa, 2]));
-    for (const safe of [multisig, council])
+    for (const safe of [multisig, council]) {
       await changeSafe(safe, SAFE.encodeFunctionData("addOwnerWithThreshold", [shared, 2]));
+    }
     const { cautions } = await check(parameters);
     expect(cautions).to.have.lengthOf(3);
     expect(cautions[0]).to.contain(UNUSED);
@@ -140,7 +144,8 @@ describe("checkAccounts", () => {
     const { parameters, withBeneficiary, token, contract } = await loadFixture(fixture);
     expect((await rejection(check({ ...parameters, guardian: token }))).key).to.equal("GUARDIAN");
     expect((await rejection(check({ ...parameters, token: withBeneficiary(token) }))).key).to.equal("CONTRIBUTORS");
-    for (const guardian of [UNUSED, contract])
+    for (const guardian of [UNUSED, contract]) {
       expect((await check({ ...parameters, chainId: 56n, guardian })).cautions[0]).to.contain(`GUARDIAN ${guardian}`);
+    }
   });
 });

@@ -220,8 +220,9 @@ describe("deployment", () => {
             .call({ from: await user.getAddress(), to: target, data })
             .catch((error: { data?: string }) => error.data ?? "0x");
           if (response === "0x") continue;
-          if (contract.interface.parseError(response)?.name === "AccessManagedUnauthorized")
+          if (contract.interface.parseError(response)?.name === "AccessManagedUnauthorized") {
             restricted.push(fragment.name);
+          }
         }
         const assigned = ROLES.flatMap(({ functions }) => functions[name] ?? []);
         expect(restricted, name).to.have.members(assigned);

@@ -46,7 +46,8 @@ function repriced(blockGasLimit: bigint): Provider {
 
 describe("preflight", () => {
   it("scales its estimate after a repricing of state, and is then limited by the block's gas", async () => {
-    const [parameters, { deployer }] = [await businessParameters(), await parts()];
+    const parameters = await businessParameters();
+    const { deployer } = await parts();
     const options = { deployer: await deployer.getAddress(), parameters, artifacts: testArtifacts };
     const { gas } = await preflight({ ...options, provider: repriced(100_000_000n) });
     expect(gas).to.be.at.least(7n * (await check(parameters)).gas);
@@ -143,7 +144,8 @@ describe("preflight", () => {
   it("refuses a live chain without the proxy that creates", async () => {
     const secret = new Wallet(id("a deployer"), ethers.provider);
     await setBalance(secret.address, 10n ** 20n);
-    const [multisig, guardian] = [new Wallet(id("multisig")).address, new Wallet(id("guardian")).address];
+    const multisig = new Wallet(id("multisig")).address;
+    const guardian = new Wallet(id("guardian")).address;
     const parameters = { ...(await businessParameters()), live: true, multisig, guardian, council: multisig };
     const code = await ethers.provider.getCode(CREATE2_PROXY);
     await setCode(CREATE2_PROXY, "0x");

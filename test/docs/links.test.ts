@@ -44,8 +44,9 @@ describe("The documents", () => {
         /\b(docs\/[\w/-]+\.md|[\w/]*DESIGN\.md)(?:#([\w-]+))?/g,
       )) {
         const anchors = existsSync(path) ? anchorsOf(await readFile(path, "utf8")) : undefined;
-        if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor)))
+        if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor))) {
           broken.push(`${source}: ${citation}`);
+        }
       }
     }
     expect(broken).to.deep.equal([]);
@@ -59,8 +60,9 @@ describe("The documents", () => {
       for (const [, path = ""] of (await readFile(document, "utf8")).matchAll(
         /`(\w+\/[\w/]+(?:\.test)?\.(?:ts|sol))`/g,
       )) {
-        if (tops.has(path.split("/")[0]) && !paths.some((each) => each.endsWith(path)))
+        if (tops.has(path.split("/")[0]) && !paths.some((each) => each.endsWith(path))) {
           gone.push(`${document}: ${path}`);
+        }
       }
     }
     expect(gone).to.deep.equal([]);

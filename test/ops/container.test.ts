@@ -94,7 +94,8 @@ describe("The containers of a site", () => {
 
 describe("compose.machines.yaml", () => {
   it("extends the site's containers with documented variables, and gives the proxy no database", async () => {
-    const [{ services }, site] = [await compose("compose.machines.yaml"), await compose("compose.site.yaml")];
+    const { services } = await compose("compose.machines.yaml");
+    const site = await compose("compose.site.yaml");
     expect(site.services).to.include.keys(Object.keys(services));
     const guide = await readFile("docs/guides/operate/several-machines.md", "utf8");
     for (const name of Object.keys(services.site?.environment ?? {})) expect(guide).to.include(`\`${name}\``);
@@ -102,7 +103,7 @@ describe("compose.machines.yaml", () => {
   });
 });
 
-for (const { file, guide, open } of FILES)
+for (const { file, guide, open } of FILES) {
   describe(file, () => {
     const documented = (): Promise<string> => readFile(guide, "utf8");
 
@@ -164,3 +165,4 @@ for (const { file, guide, open } of FILES)
       }
     });
   });
+}

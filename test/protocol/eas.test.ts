@@ -65,8 +65,9 @@ describe("Records", () => {
   it("have texts of bounded length, without invisible characters", () => {
     const fault = (lot: string, text = "Done") => faultOf({ kind: "trace", lot, text });
     expect([fault("a".repeat(64), "a".repeat(200)), fault("茶 7", "a".repeat(201))]).to.deep.equal([undefined, "text"]);
-    for (const lot of ["", "茶".repeat(22), "a ", "a  b", "a\u200b", "\u202ea", "\u001b[2J", "\ud800", "e\u0301"])
+    for (const lot of ["", "茶".repeat(22), "a ", "a  b", "a\u200b", "\u202ea", "\u001b[2J", "\ud800", "e\u0301"]) {
       expect(fault(lot), JSON.stringify(lot)).to.equal("lot");
+    }
   });
 
   it("never date a notice back [EAS-5]", () => {
@@ -75,7 +76,8 @@ describe("Records", () => {
   });
 
   it("put a salt in a line before a file", () => {
-    const [content, salt] = [toUtf8Bytes("Repaid"), id("salt")];
+    const content = toUtf8Bytes("Repaid");
+    const salt = id("salt");
     expect(salted(content, salt)).to.deep.equal(toUtf8Bytes(`salt ${salt}\nRepaid`));
     expect([unsalted(salted(content, salt)), unsalted(content)]).to.deep.equal([content, undefined]);
   });

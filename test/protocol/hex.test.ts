@@ -40,8 +40,9 @@ describe("hex texts", () => {
     expect(isHexBytes(`${zeros}0`)).to.equal(false);
     expect(isHexBytes(`${zeros}0g`)).to.equal(false);
     for (const text of ["0x", "0x0f", "0xFF"]) expect(isHexBytes(text), text).to.equal(true);
-    for (const text of ["", "0", "00", "0x0", "x000", " 0x00", "0x00\n0"])
+    for (const text of ["", "0", "00", "0x0", "x000", " 0x00", "0x00\n0"]) {
       expect(isHexBytes(text), text).to.equal(false);
+    }
   });
 
   it("of words have 64 digits", () => {

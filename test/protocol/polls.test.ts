@@ -9,8 +9,9 @@ describe("Ring signatures", () => {
 
   it("derive the vectors' poll, keys and proofs", () => {
     expect(pollIdOf(VECTORS.creator, VECTORS.terms)).to.equal(VECTORS.pollId);
-    for (const [at, { member, key, challenge, response }] of VECTORS.registrations.entries())
+    for (const [at, { member, key, challenge, response }] of VECTORS.registrations.entries()) {
       expect(proveKey(secrets[at] as bigint, poll, member)).to.deep.equal({ key, challenge, response });
+    }
   });
 
   it("accept the vectors' ballots, and none that they refuse", () => {

@@ -20,7 +20,8 @@ const untilAborted = (signal: AbortSignal): Promise<unknown> => once(signal, "ab
 
 describe("relayer lifecycle", () => {
   it("runs beforeStop once while the parts still work, and stops even if it fails", async () => {
-    const [signals, seen] = [new EventEmitter(), new Array<string>()];
+    const signals = new EventEmitter();
+    const seen = new Array<string>();
     const beforeStop = async (): Promise<void> => {
       await new Promise((resolve) => setImmediate(resolve));
       seen.push("before");

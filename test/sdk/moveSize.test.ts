@@ -13,7 +13,8 @@ import { codeReturning } from "../support/games/gameRules";
 const STATE = Uint8Array.of(1);
 /** Code of rules that accept any setup and any move. */
 const LENIENT_RULES = codeReturning(AbiCoder.defaultAbiCoder().encode(["bytes"], [STATE]));
-const [LONGEST, TOO_LONG] = [new Uint8Array(MAX_MOVE_BYTES), new Uint8Array(MAX_MOVE_BYTES + 1)];
+const LONGEST = new Uint8Array(MAX_MOVE_BYTES);
+const TOO_LONG = new Uint8Array(MAX_MOVE_BYTES + 1);
 
 describe("The max size of a move or a setup", () => {
   it("is the most that layer 2 can encode", () => {

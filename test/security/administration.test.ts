@@ -12,15 +12,14 @@ describe("Administration with the mainnet values", () => {
     it("cannot change a role before a staker and a delegator have withdrawn [DEPLOY-9]", async () => {
       const scene = await loadMainnet();
       const { accessManager: manager, token, cosStaking, delegation } = scene.deployment;
-      const [holder, thief, validator] = [
-        await fundedAccount("holder"),
-        await fundedAccount("thief"),
-        scene.operators[0]!,
-      ];
+      const holder = await fundedAccount("holder");
+      const thief = await fundedAccount("thief");
+      const validator = scene.operators[0]!;
       const amount = parseEther("1000");
       await giveCos(scene, holder, 2n * amount);
       for (const pool of [cosStaking!, delegation!]) await token!.cos.connect(holder).approve(pool, MaxUint256);
-      const [staking, delegating] = [cosStaking!.connect(holder), delegation!.connect(holder)];
+      const staking = cosStaking!.connect(holder);
+      const delegating = delegation!.connect(holder);
       const position = await staking.pledge.staticCall(0, amount, 0);
       await staking.pledge(0, amount, 0);
       const shares = await delegating.delegate.staticCall(validator, amount);
@@ -49,7 +48,8 @@ describe("Administration with the mainnet values", () => {
     it("cannot get around the council with any of ADMIN's functions, or by scheduling many calls [DEPLOY-7]", async () => {
       const { deployment, multisig, council } = await loadMainnet();
       const { accessManager: manager, token } = deployment;
-      const [thief, vault] = [(await fundedAccount("thief")).address, await token!.ecosystemVault.getAddress()];
+      const thief = (await fundedAccount("thief")).address;
+      const vault = await token!.ecosystemVault.getAddress();
       const { interface: abi } = manager;
       const transfer = token!.ecosystemVault.interface.getFunction("transfer").selector;
       const attempts = [
@@ -120,8 +120,9 @@ describe("Administration with the mainnet values", () => {
       for (const pause of [
         () => gateway.connect(guardian).pauseAll(),
         () => gateway.connect(guardian).pauseLane(REMOTE_CHAIN),
-      ])
+      ]) {
         await expect(pause()).to.be.revertedWithCustomError(gateway, "AccessManagedUnauthorized");
+      }
       await manager.connect(multisig).schedule(gateway, unpause, 0);
       await expect(manager.connect(guardian).cancel(multisig, gateway, unpause)).to.be.revertedWithCustomError(
         manager,

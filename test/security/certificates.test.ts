@@ -14,8 +14,15 @@ import { run } from "../tasks/support";
 const EMPTY = [Uint8Array.of(0)];
 const THIEF = player(0).address;
 const FORGED_EXIT: Leaf = {
-  ...{ kind: "Exit", owner: THIEF, receiver: THIEF, asset: 0, amount: parseEther("10000") },
-  ...{ fee: 1n, account: 1, nonce: 0n, fillDeadline: 2n ** 40n },
+  kind: "Exit",
+  owner: THIEF,
+  receiver: THIEF,
+  asset: 0,
+  amount: parseEther("10000"),
+  fee: 1n,
+  account: 1,
+  nonce: 0n,
+  fillDeadline: 2n ** 40n,
 };
 
 /**

@@ -6,7 +6,8 @@ import { executeDelayed, fundedAccount, loadMainnet } from "../support/scenes/ma
 /** A studio has registered a game, and the guardian has retired it. */
 async function retiredByGuardian() {
   const mainnet = await loadMainnet();
-  const [registry, studio] = [mainnet.deployment.games!.registry, await fundedAccount("studio")];
+  const registry = mainnet.deployment.games!.registry;
+  const studio = await fundedAccount("studio");
   await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0);
   const gameId = await registry.gameCount();
   await registry.connect(mainnet.guardian).retireUnsafe(gameId);
@@ -16,11 +17,12 @@ async function retiredByGuardian() {
 describe("The guardian's retirement of a game, with the mainnet values", () => {
   it("is reversed only by the multisig, and only after a delay [GAME-7]", async () => {
     const { mainnet, registry, studio, gameId, data } = await loadFixture(retiredByGuardian);
-    for (const caller of [mainnet.guardian, studio])
+    for (const caller of [mainnet.guardian, studio]) {
       await expect(registry.connect(caller).reinstate(gameId)).to.be.revertedWithCustomError(
         registry,
         "AccessManagedUnauthorized",
       );
+    }
     await expect(registry.connect(mainnet.multisig).reinstate(gameId)).to.be.revertedWithCustomError(
       mainnet.deployment.accessManager,
       "AccessManagerNotScheduled",

@@ -32,7 +32,8 @@ import {
 // The numbers in this file are those of docs/security/admin-powers.md. They are written out on purpose, so that a
 // change to a contract or to the mainnet values fails a test.
 
-const [BNB, COS] = [parseEther("1"), parseEther("1000")];
+const BNB = parseEther("1");
+const COS = parseEther("1000");
 const idOf = (role: string): bigint => ROLES.find(({ name }) => name === role)!.id;
 
 /** Encodes a call of a contract's function. */
@@ -73,9 +74,14 @@ const DELAYED: readonly (readonly [role: string, days: bigint, call: (scene: Mai
 async function takenOver() {
   const scene = await loadFixture(deployMainnetRollup);
   const { deployment, rollup, bank, gateway, manager } = scene;
-  const [user, thief] = [await fundedAccount("user"), await fundedAccount("thief")];
-  const [nodes, delegation, staking] = [deployment.nodeStaking!, deployment.delegation!, deployment.cosStaking!];
-  const [registry, splitter, games] = [deployment.validatorRegistry!, deployment.revenueSplitter!, deployment.games!];
+  const user = await fundedAccount("user");
+  const thief = await fundedAccount("thief");
+  const nodes = deployment.nodeStaking!;
+  const delegation = deployment.delegation!;
+  const staking = deployment.cosStaking!;
+  const registry = deployment.validatorRegistry!;
+  const splitter = deployment.revenueSplitter!;
+  const games = deployment.games!;
   const { cos } = deployment.token!;
   await giveCos(scene, user, 2n * COS);
   for (const pool of [delegation, staking]) await cos.connect(user).approve(pool, COS);
@@ -298,7 +304,8 @@ describe("Mainnet values: the roles", () => {
     it("cannot use those rights or withdraw a stake, directly or through its access manager", async () => {
       const scene = await loadFixture(takenOver);
       const { thief, gateway, registry, nodes, delegation, rollup, authority } = scene;
-      const [validator, key] = [scene.operators[0]!.address, scene.attesters[0]!.address];
+      const validator = scene.operators[0]!.address;
+      const key = scene.attesters[0]!.address;
       for (const [[target, data], error] of [
         [callOf(gateway, "setEpoch", { epoch: 2, validUntil: 0, signers: [] }), "WrongCaller"],
         [callOf(registry, "slash", key, 0, ZeroHash), "WrongCaller"],
@@ -328,11 +335,9 @@ describe("Mainnet values: the roles", () => {
 
     it("cannot stop withdrawals of stakes and delegations", async () => {
       const { user, cos, node, operators, ...scene } = await loadFixture(shutDown);
-      const [nodes, delegation, staking] = [
-        scene.nodes.connect(user),
-        scene.delegation.connect(user),
-        scene.staking.connect(user),
-      ];
+      const nodes = scene.nodes.connect(user);
+      const delegation = scene.delegation.connect(user);
+      const staking = scene.staking.connect(user);
       await delegation.undelegate(operators[0]!, COS);
       await staking.leave(1);
       await time.increase(730n * DAY);

@@ -262,9 +262,12 @@ describe("Mainnet values: the rollup", () => {
       const { rollup, multisig } = scene;
       const manager = scene.manager.connect(multisig);
       const announcedAt = (await scene.layer2.now()) + 3n * DAY;
-      const [from, to] = [announcedAt + 8n * DAY, announcedAt + 38n * DAY];
+      const from = announcedAt + 8n * DAY;
+      const to = announcedAt + 38n * DAY;
       const halt = (start: bigint, end: bigint) => rollup.interface.encodeFunctionData("setMovesHalt", [start, end]);
-      const [tooLong, longest, tooSoon] = [halt(from, to + 1n), halt(from, to), halt(from, from + DAY)];
+      const tooLong = halt(from, to + 1n);
+      const longest = halt(from, to);
+      const tooSoon = halt(from, from + DAY);
       for (const data of [tooLong, longest, tooSoon]) await manager.schedule(rollup, data, 0);
       const rejects = (sent: Promise<unknown>) =>
         expect(sent).to.be.revertedWithCustomError(rollup, "MovesHaltOutOfRange");

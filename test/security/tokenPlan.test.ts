@@ -19,7 +19,8 @@ const million = (count: number): bigint => parseEther(`${count}`) * 1_000_000n;
 async function deployed() {
   const mainnet = await loadMainnet();
   const { token, nodeStaking, cosStaking, parameters } = mainnet.deployment;
-  const [thief, start] = [await fundedAccount("thief"), BigInt(mainnet.start)];
+  const thief = await fundedAccount("thief");
+  const start = BigInt(mainnet.start);
   const pools = { nodeStaking: nodeStaking!, cosStaking: cosStaking! };
   return { mainnet, thief, start, plan: parameters.token!, ...token!, ...pools };
 }
@@ -58,8 +59,10 @@ async function lockedCos({ cos, vesting, reserves, releaseSchedule, nodeStaking,
 /** Takes everything within reach until the time `end`, and returns the COS that the thief then owns. */
 async function steal(scene: Scene, end: bigint): Promise<bigint> {
   const { thief, cos, start, plan } = scene;
-  const [ecosystem, airdrops] = [scene.ecosystemVault.connect(thief), scene.airdropVault.connect(thief)];
-  const [schedule, pool] = [scene.releaseSchedule.connect(thief), scene.cosStaking.connect(thief)];
+  const ecosystem = scene.ecosystemVault.connect(thief);
+  const airdrops = scene.airdropVault.connect(thief);
+  const schedule = scene.releaseSchedule.connect(thief);
+  const pool = scene.cosStaking.connect(thief);
   const sink = await ethers.deployContract("CreditableMock", [cos]);
   await schedule.setRecipient(sink);
   // Move the budget of all later phases as far forward as possible.
@@ -183,7 +186,8 @@ describe("The token plan of the mainnet", () => {
   it("pays both staking streams to their end, although the ecosystem vault is empty [TOKEN-9]", async () => {
     const scene = await loadFixture(deployed);
     const { cos, cosStaking, nodeStaking, mainnet, start } = scene;
-    const [staker, operator] = [await fundedAccount("staker"), mainnet.operators[0]!];
+    const staker = await fundedAccount("staker");
+    const operator = mainnet.operators[0]!;
     await giveCos(mainnet, staker, million(20));
     await cos.connect(staker).approve(cosStaking, MaxUint256);
     await cosStaking.connect(staker).pledge(0, million(20), start + 2_920n * DAY);
@@ -203,10 +207,12 @@ describe("The token plan of the mainnet", () => {
 
   it("funds airdrop rounds as the reserve vests, up to all 200 million COS [TOKEN-9]", async () => {
     const { mainnet, cos, airdrop, airdropVault, start } = await loadFixture(deployed);
-    const [player, folder] = [await fundedAccount("player"), temporaryFolder("airdrop-")];
+    const player = await fundedAccount("player");
+    const folder = temporaryFolder("airdrop-");
     for (const [round, [day, count]] of [[0, 40] as const, [365, 40] as const, [1_460, 120] as const].entries()) {
       if (day > 0) await time.increaseTo(start + BigInt(day) * DAY);
-      const [tree, end] = [join(folder, `${round}.json`), start + BigInt(day + 60) * DAY];
+      const tree = join(folder, `${round}.json`);
+      const end = start + BigInt(day + 60) * DAY;
       const open = async (amount: bigint, args: object = {}) => {
         await writeFile(tree, writeAirdropFile(listFor(player.address, amount)));
         return run(mainnet.file, "airdrop:open", { tree, start: `${start}`, end: `${end}`, ...args });

@@ -67,8 +67,9 @@ class Validators {
   }
 
   async slash(indices: readonly number[]): Promise<void> {
-    for (const index of indices)
+    for (const index of indices) {
       await this.mainnet.deployment.slashing!.proveMessages(...messagesEvidence(keyOf(index)));
+    }
   }
 
   /** Registers the candidates, schedules their admission as the multisig, and returns the time of the last call. */
@@ -402,7 +403,8 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     it("sells seats for COS only to members, so that a quorum still takes 14 of them [VAL-4]", async () => {
       const { validators } = await loadFixture(deployCrowded);
       const { registry, mainnet } = validators;
-      const [buyer, bond] = [await fundedAccount("buyer"), parseEther("1000000")];
+      const buyer = await fundedAccount("buyer");
+      const bond = parseEther("1000000");
       const delegation = mainnet.deployment.delegation!.connect(buyer);
       await giveCos(mainnet, buyer, 15n * bond);
       await mainnet.deployment.token!.cos.connect(buyer).approve(delegation, 15n * bond);

@@ -144,7 +144,8 @@ describe("Mainnet values: validators and the bridge", () => {
     it("accepts a set's signatures for seven days and not a second longer", async () => {
       const scene = await loadFixture(fiveValidators);
       const { gateway, publishedAt } = scene;
-      const [quorum, remote] = [scene.attesters.slice(1), oneMessage(scene)];
+      const quorum = scene.attesters.slice(1);
+      const remote = oneMessage(scene);
       await expect(sendAt(publishedAt + 7n * DAY, () => deliver(scene, quorum, remote))).to.emit(
         gateway,
         "BatchDelivered",
@@ -281,7 +282,8 @@ describe("Mainnet values: validators and the bridge", () => {
     it("holds unstaked COS for seven days", async () => {
       const scene = await loadFixture(fiveValidators);
       const { cos, user } = scene;
-      const [staking, amount] = [scene.deployment.cosStaking!.connect(user), parseEther("100")];
+      const staking = scene.deployment.cosStaking!.connect(user);
+      const amount = parseEther("100");
       await giveCos(scene, user, amount);
       await cos.connect(user).approve(staking, amount);
       await staking.pledge(0, amount, 0);
@@ -317,7 +319,8 @@ describe("Mainnet values: validators and the bridge", () => {
         noCompile: true,
       };
       const { address } = await run<{ address: string }>(scene.file, "qsc:lockbox", args);
-      const [lockbox, amount] = [await ethers.getContractAt("Lockbox", address, scene.user), parseEther("10000")];
+      const lockbox = await ethers.getContractAt("Lockbox", address, scene.user);
+      const amount = parseEther("10000");
       await giveCos(scene, scene.user, amount);
       await scene.cos.connect(scene.user).approve(lockbox, amount);
       await lockbox.qcpExchange(onRemote(RECIPIENT), amount, { value: await lockbox.qcpFee(REMOTE_CHAIN) });
@@ -347,11 +350,9 @@ describe("Mainnet values: validators and the bridge", () => {
 
     it("applies a higher limit only after two days, even if its admin first sets that delay to zero", async () => {
       const scene = await loadFixture(withLockbox);
-      const [lockbox, remote, amount] = [
-        scene.lockbox.connect(scene.multisig),
-        new RemoteChain(scene.target),
-        parseEther("5000"),
-      ];
+      const lockbox = scene.lockbox.connect(scene.multisig);
+      const remote = new RemoteChain(scene.target);
+      const amount = parseEther("5000");
       await lockbox.changeDefaultAdminDelay(0);
       const raisedAt = await timeOf(lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: amount, window: DAY }));
       await sendAt(raisedAt + 2n * DAY - 1n, () => forge(scene, remote, amount));
@@ -418,7 +419,8 @@ describe("Mainnet values: validators and the bridge", () => {
         await executeDelayed(scene, multisig, await restoration(scene, keys, (await now()) + 3n * DAY));
       };
       // Seven validators would be a quorum of the first set, and with the outsiders a quorum of the second.
-      const [smallest, largest] = [attesters.slice(0, 10), [...attesters.slice(0, 14), ...OUTSIDERS]];
+      const smallest = attesters.slice(0, 10);
+      const largest = [...attesters.slice(0, 14), ...OUTSIDERS];
       for (const keys of [smallest, largest]) {
         await expect(restore(keys)).to.be.revertedWithCustomError(gateway, "TooFewSignersRetained");
       }

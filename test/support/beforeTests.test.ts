@@ -27,8 +27,16 @@ function runInParallel(source: string): string {
   const file = join(temporaryFolder("failing-"), "failing.cjs");
   writeFileSync(file, source);
   const args = [
-    ...[require.resolve("mocha/bin/mocha.js"), "--parallel", "--jobs", "2", "--no-color"],
-    ...["--require", require.resolve("tsx/cjs"), "--require", join(__dirname, "beforeTests.ts"), file],
+    require.resolve("mocha/bin/mocha.js"),
+    "--parallel",
+    "--jobs",
+    "2",
+    "--no-color",
+    "--require",
+    require.resolve("tsx/cjs"),
+    "--require",
+    join(__dirname, "beforeTests.ts"),
+    file,
   ];
   return spawnSync(process.execPath, args, { encoding: "utf8", env: { ...process.env, FORBID_ANVIL: "" } }).stdout;
 }

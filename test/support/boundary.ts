@@ -2,7 +2,9 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { BaseContract, ContractTransactionResponse } from "ethers";
 
-export const [MINUTE, HOUR, DAY] = [60n, 3_600n, 86_400n];
+export const MINUTE = 60n;
+export const HOUR = 3_600n;
+export const DAY = 86_400n;
 
 type Send = () => Promise<ContractTransactionResponse>;
 

@@ -61,7 +61,8 @@ export class FileServerScene {
   async start(given: Partial<FileServerSettings> = {}, ports: Partial<FileServerPorts> = {}) {
     const settings = { ...filesSettings.parse({}), proxies: ["127.0.0.1"], ...given };
     const host = await FileServer.open(settings, { ...this.ports(), ...ports });
-    const [app, web] = [buildFiles(host), fastify({ forceCloseConnections: true })];
+    const app = buildFiles(host);
+    const web = fastify({ forceCloseConnections: true });
     const files = await app.listen({ host: "127.0.0.1", port: 0 });
     registerErrorHandlers(web, LOG);
     await addFileRoutes(web, { appDirectory: temporaryFolder("pages-"), files, fallback: settings });
@@ -70,7 +71,10 @@ export class FileServerScene {
     const status = async (file: Uint8Array) =>
       (await fetch(`${url}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).status;
     return {
-      ...{ host, url, kill: () => app.close(), refresh: () => host.refresh(signal) },
+      host,
+      url,
+      kill: () => app.close(),
+      refresh: () => host.refresh(signal),
       put: (all: readonly Uint8Array[], namedBy: NamedBy) => codeOf(uploadFiles(url, all, namedBy, { pausesMs: [] })),
       statuses: (...all: Uint8Array[]) => Promise.all(all.map(status)),
       holds: (...all: Uint8Array[]) => all.map((file) => host.store.sizes.has(fileIdOf(file).cid)),
@@ -86,7 +90,8 @@ export class FileServerScene {
     const indexed = async <Value>(value: Value): Promise<Value> =>
       this.isIndexerDead ? Promise.reject(new Error("dead")) : structuredClone(value);
     return {
-      ...{ bucket: diskBucket(temporaryFolder("host-")), log: LOG },
+      bucket: diskBucket(temporaryFolder("host-")),
+      log: LOG,
       clock: { ...systemClock, now: () => this.now, monotonic: () => this.now },
       indexer: {
         lists: () => indexed({ parcels: this.parcels, creations: this.creations, listings: this.listings }),
@@ -94,7 +99,8 @@ export class FileServerScene {
         grid: () => indexed(this.parcels),
       },
       chain: {
-        ...{ uriOf: async () => "", rulesOf: async () => ({ code: "0x", callGas: 0 }) },
+        uriOf: async () => "",
+        rulesOf: async () => ({ code: "0x", callGas: 0 }),
         sceneAt: async (x) => this.parcels.find((parcel) => parcel.x === x)?.scene,
         holds: async (account, id) => this.parcels.some((parcel) => parcel.id === id && parcel.holder === account),
         creationOf: async (id) => this.creations.find((creation) => creation.id === id),

@@ -222,8 +222,9 @@ export class SimulatedDisk<State> implements FileSystem {
     const inode = this.inodeAt(path);
     if (inode.kind === "file") {
       const content = readFileSync(path);
-      if (!content.equals(inode.current))
+      if (!content.equals(inode.current)) {
         inode.outcomes = [...inode.outcomes, ...tear(inode.current, content), content];
+      }
       inode.current = content;
       return inode;
     }

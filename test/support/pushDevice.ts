@@ -14,7 +14,9 @@ export class PushDevice {
     const derive = (secret: Uint8Array, salt: Uint8Array, info: Uint8Array | string, length: number): Buffer =>
       Buffer.from(hkdfSync("sha256", secret, salt, info, length));
     // The header has a salt of 16 bytes, the record size, the key's length and the sender's key of 65 bytes.
-    const [salt, senderKey, record] = [body.subarray(0, 16), body.subarray(21, 86), body.subarray(86)];
+    const salt = body.subarray(0, 16);
+    const senderKey = body.subarray(21, 86);
+    const record = body.subarray(86);
     const info = Buffer.concat([Buffer.from("WebPush: info\0"), this.key.getPublicKey(), senderKey]);
     const secret = derive(this.key.computeSecret(senderKey), this.auth, info, 32);
     const contentKey = derive(secret, salt, "Content-Encoding: aes128gcm\0", 16);

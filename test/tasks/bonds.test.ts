@@ -6,7 +6,8 @@ import { errorMessageOf, run as runTask, deployed } from "./support";
 
 const DAY = 86_400;
 /** By index: who delegates, and who is the validator. */
-const [DELEGATOR, VALIDATOR] = [8, 9];
+const DELEGATOR = 8;
+const VALIDATOR = 9;
 
 type BondsFixture = Awaited<ReturnType<typeof opened>>;
 
@@ -22,7 +23,8 @@ async function opened() {
   const { delegation, token, validatorRegistry, deploymentFile } = deployment;
   if (delegation === undefined || token === undefined || validatorRegistry === undefined) throw new Error("not home");
   const signers = await ethers.getSigners();
-  const [delegator, validator] = [signers[DELEGATOR]!.address, signers[VALIDATOR]!.address];
+  const delegator = signers[DELEGATOR]!.address;
+  const validator = signers[VALIDATOR]!.address;
   const address = await delegation.getAddress();
   const { cos } = token;
   const byRegistry = delegation.connect(await acting(await delegation.registry()));

@@ -13,8 +13,9 @@ export async function busyLane() {
   for (const count of [2, 128, 128, 1]) {
     await sendBurst(gateway, count);
     const from = BigInt(remote.messages.length + 1);
-    for (let sent = 0; sent < count; sent++)
+    for (let sent = 0; sent < count; sent++) {
       remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+    }
     await gateway.deliver(encodeDelivery(remote.delivery(attesters(), { from })), { gasLimit: 16_000_000 });
     const { outSeq: toSeq, outAcc: acc, inSeq: ackSeq, resAcc } = await gateway.laneState(REMOTE_CHAIN);
     headers.push({ source: 31_337n, sourceBlock: toSeq, epoch: 1n, toSeq, acc, ackSeq, resAcc });

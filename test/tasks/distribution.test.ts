@@ -10,7 +10,8 @@ import { buyName } from "../support/scenes/buyName";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorMessageOf, deployed } from "./support";
 
-const [CHAOS, QOS] = ["examples/tokens/chaos.yaml", "examples/tokens/qos.yaml"];
+const CHAOS = "examples/tokens/chaos.yaml";
+const QOS = "examples/tokens/qos.yaml";
 const YEAR = 365 * 86_400;
 
 async function certified() {
@@ -123,10 +124,12 @@ describe("A token with its distribution", () => {
     expect(await errorMessageOf(create("missing.yaml"))).to.contain("missing.yaml");
     expect(await errorMessageOf(create(write("supply: [")))).to.contain("--allocations");
     expect(await errorMessageOf(create(changed("60%", "50%")))).to.contain("9000000");
-    for (const to of [ZeroAddress, "nobody", "0x12"])
+    for (const to of [ZeroAddress, "nobody", "0x12"]) {
       expect(await errorMessageOf(create(changed(account(1), to)))).to.contain("Foundation");
-    for (const args of [{ cap: "1" }, { home: "56" }])
+    }
+    for (const args of [{ cap: "1" }, { home: "56" }]) {
       expect(await errorMessageOf(create(CHAOS, args))).to.contain("--allocations");
+    }
     await errorMessageOf(create(CHAOS, { admin: ZeroAddress }));
     const without = {
       ...deployment.deploymentFile,

@@ -55,7 +55,8 @@ describe("The tasks of records", () => {
   });
 
   it("share a salted record with its subject's consent, and revoke either", async () => {
-    const [{ farm, shop }, copy] = [scene, `${file}.salted`];
+    const { farm, shop } = scene;
+    const copy = `${file}.salted`;
     const uid = await ask(farm, "credit", { subject: shop, file });
     expect(await errorMessageOf(ask(farm, "identity", { subject: shop, file }))).to.contain("move it away");
     expect(await errorMessageOf(show({ uid }))).to.contain("no consent");

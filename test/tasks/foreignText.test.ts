@@ -13,7 +13,8 @@ describe("a stranger's text in a task", () => {
   });
 
   it("cannot move the terminal's cursor, in a line or in an error", async () => {
-    const [session, text] = [await openSession(hre, {}), "a\r\x1b[1A\nb"];
+    const session = await openSession(hre, {});
+    const text = "a\r\x1b[1A\nb";
     const { lines } = await recordingSay(async () => [session.say(text)]);
     expect([...lines, new TaskError(text).message]).to.deep.equal(["a??[1A\nb", "a??[1A\nb"]);
   });

@@ -13,14 +13,19 @@ import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, differences, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 /** Accounts by their numbers: the first validator, and a holder who has bonded with it. */
-const [MULTISIG, GUARDIAN, VALIDATOR, HOLDER] = ["1", "2", "3", "7"];
+const MULTISIG = "1";
+const GUARDIAN = "2";
+const VALIDATOR = "3";
+const HOLDER = "7";
 /** Longer than each of the local waits and delays, and than a local vote. */
-const [DELAY, VOTE] = [60, 300];
+const DELAY = 60;
+const VOTE = 300;
 
 /** The holder has bonded 20,000 COS and the validator 30,000, which is five times the quorum. */
 async function bonded(): Promise<TasksFixture> {
   const fixture = await running();
-  const [{ token, delegation, governor }, { operators, user }] = [fixture.deployment, await parts()];
+  const { token, delegation, governor } = fixture.deployment;
+  const { operators, user } = await parts();
   const vault = token!.cos.connect(await signerAs(token!.ecosystemVault));
   for (const [signer, amount] of [
     [operators[0]!, parseEther("30000")],
@@ -126,7 +131,8 @@ describe("The tasks of governance", () => {
 
   it("pay a grant, and rule on a complaint", async () => {
     const { token, files } = fixture.deployment;
-    const [{ address: to }, { user }] = [Wallet.createRandom(), await parts()];
+    const { address: to } = Wallet.createRandom();
+    const { user } = await parts();
     const grant = { to, amount: "501", purpose: "a game" };
     expect(await errorMessageOf(ask("govern:grant", VALIDATOR, grant))).to.contain("nsufficient");
     await token!.cos.connect(user).approve(files!, await files!.COMPLAINT_FEE());
@@ -149,7 +155,8 @@ describe("The tasks of governance", () => {
   });
 
   it("warn of a call that nobody can decode, and let the guardian cancel it although its description is no text", async () => {
-    const [governor, { operators }] = [fixture.deployment.governor!, await parts()];
+    const governor = fixture.deployment.governor!;
+    const { operators } = await parts();
     const calls = callArguments([{ to: Wallet.createRandom().address, value: "0", data: "0x12345678" }]);
     const data = governor.interface.encodeFunctionData("propose", [...calls, "~~~"]).replace("7e7e7e", "ff1bfe");
     await operators[0]!.sendTransaction({ to: governor, data });
@@ -160,7 +167,8 @@ describe("The tasks of governance", () => {
   });
 
   it("allow one open proposal, which anyone can cancel once its proposer is below the threshold", async () => {
-    const [delegation, { operators, user }] = [fixture.deployment.delegation!, await parts()];
+    const delegation = fixture.deployment.delegation!;
+    const { operators, user } = await parts();
     const to = await user.getAddress();
     const grant = (amount: string) => ask<string>("govern:grant", VALIDATOR, { to, amount, purpose: "x" });
     const proposal = await grant("1");
@@ -204,14 +212,16 @@ describe("The tasks of governance", () => {
   });
 
   it("leave the vaults and the roles out of the governor's reach after both hand-overs [GOV-5]", async () => {
-    const [cos, account] = [fixture.deployment.token!.cos.target, Wallet.createRandom().address];
+    const cos = fixture.deployment.token!.cos.target;
+    const account = Wallet.createRandom().address;
     for (const role of ["parameters", "arbitration"]) await handedOver(role);
     expect(await handOver("parameters")).to.deep.equal([]);
     for (const call of [
       `EcosystemVault.transfer(${cos},${account},1)`,
       `ReleaseSchedule.setRecipient(${account})`,
       `AccessManager.grantRole(${TREASURER_ROLE},${account},0)`,
-    ])
+    ]) {
       expect(await errorMessageOf(propose(call)), call).to.contain("does not have the role");
+    }
   });
 });

@@ -18,7 +18,8 @@ import { attesters, businessParameters, parts, testArtifacts } from "../support/
 import { afresh, differences, writeDeploymentFile, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const REMOTE_CHAIN_ID = 31_338n;
-const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
+const POTION = idOf("item", 1n);
+const MEDAL = idOf("item", 2n, { bound: true });
 
 describe("tasks for items on other chains", () => {
   let node: InProcessNode;
@@ -52,7 +53,8 @@ describe("tasks for items on other chains", () => {
     await node.rpc("evm_mine", [await time.latest()]);
     const apps = remoteItemParameters(home.deployment.deploymentFile);
     const parameters = await businessParameters({ chainId: REMOTE_CHAIN_ID, salt: hashOf(DEFAULT_SALT), apps });
-    const [signer, deploymentStore] = [await provider.getSigner(0), fileDeploymentStore(otherDeployment)];
+    const signer = await provider.getSigner(0);
+    const deploymentStore = fileDeploymentStore(otherDeployment);
     remoteDeployment = await deployChain({ signer, parameters, deploymentStore, artifacts: testArtifacts });
     const { assets } = home.deployment.games!;
     for (const id of [POTION, MEDAL]) {
@@ -103,7 +105,8 @@ describe("tasks for items on other chains", () => {
   });
 
   it("send and describe an item, and reclaim it after a failure", async () => {
-    const [{ gateway, games }, { user }] = [home.deployment, await parts()];
+    const { gateway, games } = home.deployment;
+    const { user } = await parts();
     const { transaction } = await task<{ transaction: string }>("asset:bridge", { amount: "3" });
     await task("asset:describe");
     const reclaim = () => task("asset:reclaim", { sent: transaction, to });

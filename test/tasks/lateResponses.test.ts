@@ -44,7 +44,8 @@ describe("a transaction of which nobody said what became of it", () => {
       data: pool.interface.encodeFunctionData("pledge", [0, 0]),
       value: await pool.priceOf(0),
     };
-    const [nonce, balance] = [await signer.getNonce(), await ethers.provider.getBalance(signer.address)];
+    const nonce = await signer.getNonce();
+    const balance = await ethers.provider.getBalance(signer.address);
     const words = await errorMessageOf(submit(await sessionOf(file), "Pledge", call));
     expect(words).to.contain("request timed out").and.to.contain(`--nonce ${nonce}`);
     expect(await errorMessageOf(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain(

@@ -138,10 +138,8 @@ describe("tasks for a lockbox", () => {
   it("try a token's way in and out before they create one", async () => {
     const { file } = await afresh(running);
     const { carol } = await actors();
-    const [taxing, odd] = [
-      await ethers.deployContract("TaxingERC20Mock", [carol, parseEther("5")]),
-      await ethers.deployContract("OddTokenMock", [carol, parseEther("5")]),
-    ];
+    const taxing = await ethers.deployContract("TaxingERC20Mock", [carol, parseEther("5")]);
+    const odd = await ethers.deployContract("OddTokenMock", [carol, parseEther("5")]);
     const trial = { token: taxing.target, holder: carol.address };
     expect(await errorMessageOf(create(file, { token: taxing.target }))).to.contain("has none of the token");
     await odd.setFeeBps(1n);

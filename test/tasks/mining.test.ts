@@ -11,7 +11,8 @@ import { afresh, errorMessageOf, run, running } from "./support";
 describe("The tasks of consumption mining", () => {
   it("create and fund a programme, pay a shop by its name, lock, and take everything out", async () => {
     const { deployment, file } = await afresh(running);
-    const [{ admin, alice, bob }, { cos, ecosystemVault }] = [await actors(), deployment.token!];
+    const { admin, alice, bob } = await actors();
+    const { cos, ecosystemVault } = deployment.token!;
     const token = await ethers.deployContract("OwnedERC20Mock");
     const ask = (name: string, args: object = {}) => run(file, `mining:${name}`, { token: token.target, ...args });
     await token.mint(admin, parseEther("111"));

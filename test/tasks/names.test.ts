@@ -8,7 +8,8 @@ import { afresh, errorMessageOf, run, running, type TasksFixture } from "./suppo
 
 describe("The tasks of names", () => {
   let fixture: TasksFixture;
-  let [ada, bob] = ["", ""];
+  let ada = "";
+  let bob = "";
   const ask = (name: string, args: object) => run(fixture.file, name, { from: "5", ...args });
 
   beforeEach(async () => {

@@ -66,8 +66,9 @@ describe("validator:slash", () => {
     const unpadded = (packed: string): string =>
       dataSlice(GATEWAY.encodeFunctionData("deliver", [packed]), 0, 68 + dataLength(packed));
     const remote = new RemoteChain(lane.remote.target);
-    for (let sent = 0; sent <= lane.remote.messages.length; sent++)
+    for (let sent = 0; sent <= lane.remote.messages.length; sent++) {
       remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+    }
     const next = encodeDelivery(remote.delivery(attesters(), { from: BigInt(remote.messages.length) }));
     await ethers.provider.call({ to: lane.gateway, data: unpadded(next) });
     expect(await slash(unpadded(forged()), { chain: "56" })).to.have.length(3);
@@ -101,7 +102,8 @@ describe("validator:slash", () => {
   });
 
   it("slashes all signers though the pause fails, which validator:pause-lanes then makes", async () => {
-    const [registry, manager] = [lane.deployment.validatorRegistry!, await lane.gateway.authority()];
+    const registry = lane.deployment.validatorRegistry!;
+    const manager = await lane.gateway.authority();
     const code = await ethers.provider.getCode(manager);
     // A manager without an answer permits nothing.
     await setCode(manager, "0x00");
@@ -131,8 +133,9 @@ describe("validator:slash", () => {
     const deliver = async (count: number) => {
       await sendBurst(gateway, count);
       const from = BigInt(remote.messages.length + 1);
-      for (let sent = 0; sent < count; sent++)
+      for (let sent = 0; sent < count; sent++) {
         remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+      }
       await gateway.deliver(encodeDelivery(remote.delivery(attesters(), { from })), { gasLimit: 16_000_000 });
       return gateway.laneState(REMOTE_CHAIN);
     };
@@ -141,13 +144,15 @@ describe("validator:slash", () => {
     await deliver(1);
     const session = await openSession(hre, { deployment: lane.file });
     const provider = intercepting(ethers.provider, (method, [filter]) => {
-      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestKept)
+      if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) < oldestKept) {
         throw new Error("pruned history unavailable");
+      }
     });
     const ends = { sourceChainId: 31_337n, sourceGateway: await gateway.getAddress() };
     const history = new LaneHistory({ ...session, provider }, deployment, {
       ...ends,
-      ...{ targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY },
+      targetChainId: REMOTE_CHAIN,
+      targetGateway: REMOTE_GATEWAY,
     });
     expect((await history.head(outSeq))?.acc).to.equal(outAcc);
     expect((await history.result(inSeq))?.resAcc).to.equal(resAcc);
@@ -155,9 +160,11 @@ describe("validator:slash", () => {
   });
 
   it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
-    const [{ target }, header] = [lane.remote, lane.remote.header()];
-    for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""])
+    const { target } = lane.remote;
+    const header = lane.remote.header();
+    for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""]) {
       await errorMessageOf(slash(text));
+    }
     expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
   });
 
@@ -169,7 +176,8 @@ describe("validator:slash", () => {
   });
 
   it("slashes the certifiers of a batch by their transaction, once it is refuted", async () => {
-    const [{ rollup }, layer2] = [lane, await lane.layer2.copy()];
+    const { rollup } = lane;
+    const layer2 = await lane.layer2.copy();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(lie.hash, 3, 1));
     const { hash: transaction, from } = await rollup.certify(lie.batch, 1, signers, signatures);
@@ -181,7 +189,8 @@ describe("validator:slash", () => {
   });
 
   it("slashes the signers of a descendant of an invalid batch, from a transaction or a relayer's certificates", async () => {
-    const [{ rollup }, layer2] = [lane, await lane.layer2.copy()];
+    const { rollup } = lane;
+    const layer2 = await lane.layer2.copy();
     const valid = layer2.latest;
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const descendant = await layer2.run([bodyOf(layer2, 0)]);

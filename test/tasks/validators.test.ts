@@ -20,7 +20,8 @@ import { parts, startValidators, announceBytes } from "../support/scenes/deploym
 import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */
-const [FIRST, CANDIDATE] = [3, 12];
+const FIRST = 3;
+const CANDIDATE = 12;
 const PASSWORD = "correct horse";
 
 interface ValidatorsFixture {
@@ -92,7 +93,8 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
-      const [last, before] = [await nodes.lastPosition(), await nodes.totalPrincipal()];
+      const last = await nodes.lastPosition();
+      const before = await nodes.totalPrincipal();
       await errorMessageOf(run(fixture.file, "validator:register", { ...args, publicUrl: "relayer" }));
       expect(await nodes.totalPrincipal()).to.equal(before);
       await errorMessageOf(run(fixture.file, "validator:register", { ...args, commission: "21" }));
@@ -184,7 +186,8 @@ describe("tasks of validators", () => {
 
     it("reads the signing key from a keystore", async () => {
       const fixture = await loadFixture(running);
-      const [keystore, passwordFile] = [join(fixture.folder, "key.json"), join(fixture.folder, "password")];
+      const keystore = join(fixture.folder, "key.json");
+      const passwordFile = join(fixture.folder, "password");
       const key = new Wallet(id("key in a keystore"));
       await writeKeystore(keystore, key.privateKey, PASSWORD, { light: true });
       await writeFile(passwordFile, `${PASSWORD}\n`, { mode: 0o600 });

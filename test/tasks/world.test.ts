@@ -55,7 +55,8 @@ describe("The tasks of the world", () => {
   });
 
   it("list a file against a pledge, and drop it", async () => {
-    const [file, size] = [written(SCENE), () => fixture.deployment.files!.sizeOf(account, sha256(SCENE))];
+    const file = written(SCENE);
+    const size = () => fixture.deployment.files!.sizeOf(account, sha256(SCENE));
     expect(await errorMessageOf(ask("files:pin", { file }))).to.contain("Nothing pledged");
     await ask("cos:pledge", { amount: "100", term: "open" });
     expect(await errorMessageOf(ask("files:pin", { file: written("") }))).to.contain("has 0 bytes");

@@ -84,7 +84,10 @@ describe("The generated contract reference", () => {
       receive() external payable {}
     }`;
     const pauser: RoleDefinition = {
-      ...{ id: 3n, name: "PAUSER", purpose: "pauses", members: [] },
+      id: 3n,
+      name: "PAUSER",
+      purpose: "pauses",
+      members: [],
       functions: { Gateway: ["pauseAll", "pauseLane"] },
     };
     const [wrongRole, noCaller, ...others] = referenceTo({ Gateway }, [pauser]).problems;

@@ -96,12 +96,14 @@ describe("The tests that --testfiles selects", () => {
 
   it("are named by a file, a folder or a glob", () => {
     expect(testsMatching(root, `./${all[0]}`)).to.deep.equal([all[0]]);
-    for (const pattern of ["test/contracts/staking/", `${root}/test/contracts/staking`, "test/*/staking/**/*.ts"])
+    for (const pattern of ["test/contracts/staking/", `${root}/test/contracts/staking`, "test/*/staking/**/*.ts"]) {
       expect(testsMatching(root, pattern), pattern).to.deep.equal(all);
+    }
   });
 
   it("are only those of the contracts' modules", () => {
-    for (const pattern of ["test/deploy/preflight.test.ts", "test/contracts/stak", "test/sdk/**/*.ts"])
+    for (const pattern of ["test/deploy/preflight.test.ts", "test/contracts/stak", "test/sdk/**/*.ts"]) {
       expect(() => testsMatching(root, pattern), pattern).to.throw(RangeError);
+    }
   });
 });

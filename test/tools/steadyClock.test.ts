@@ -23,7 +23,8 @@ describe("The steady clock", () => {
   });
 
   it("uses a timestamp that the test sets, and continues from a restored snapshot", async () => {
-    const [start, snapshot] = [await time.increase(1), await takeSnapshot()];
+    const start = await time.increase(1);
+    const snapshot = await takeSnapshot();
     await time.setNextBlockTimestamp(start + 100);
     await send();
     expect(await time.latest()).to.equal(start + 100);

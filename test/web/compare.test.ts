@@ -24,8 +24,16 @@ describe("The comparison of a site with a build", () => {
     const nowhere = "http://127.0.0.1:9";
     const web = await buildWeb(
       {
-        ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory: pagesOf({ ...BUILD, ...changes }) },
-        ...{ sequencer: nowhere, sponsor: nowhere, indexer: nowhere, files: nowhere, rpcUrl: nowhere, otherChains: {} },
+        ...webSettings.parse({}),
+        host: "",
+        port: 0,
+        appDirectory: pagesOf({ ...BUILD, ...changes }),
+        sequencer: nowhere,
+        sponsor: nowhere,
+        indexer: nowhere,
+        files: nowhere,
+        rpcUrl: nowhere,
+        otherChains: {},
         network: () => ({ state: "starting", name: "", stake: "0", steps: [] }),
       },
       systemClock,

@@ -35,7 +35,8 @@ import { until } from "../support/until";
 
 const DAY = 86_400;
 const THOUSAND = parseEther("1000");
-const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
+const SIGN = "eth_signTypedData_v4";
+const SEND = "eth_sendTransaction";
 const FRIEND = Wallet.createRandom().address;
 
 describe("A holder, by the pages' code", () => {
@@ -79,7 +80,8 @@ describe("A holder, by the pages' code", () => {
 
   it("earns the rate that was shown, claims after two years, renews, and withdraws two more years later", async () => {
     const { nodePool, nodes } = await view();
-    const [daily, before] = [dailyReward(nodePool, nodes[0]!.stake), await cos()];
+    const daily = dailyReward(nodePool, nodes[0]!.stake);
+    const before = await cos();
     await transact(user, await node());
     await time.increase(365 * DAY);
     expect(await position("node")).to.include({ action: undefined, option: undefined });
@@ -118,7 +120,8 @@ describe("A holder, by the pages' code", () => {
   });
 
   it("pledges COS with one signature and one transaction, leaves, and withdraws after the cooldown", async () => {
-    const [{ cos: offer }, before] = [await view(), await cos()];
+    const { cos: offer } = await view();
+    const before = await cos();
     await spend(user, cosPledge(scene.site, offer, offer.terms[0] as LockPeriod, THOUSAND));
     expect(scene.prompts).to.deep.equal([SIGN, SEND]);
     await next("cos", "option");
@@ -154,7 +157,8 @@ describe("A holder, by the pages' code", () => {
   });
 
   it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
-    const [[validator = ""], before] = [await home.validatorRegistry.operators(), await cos()];
+    const [validator = ""] = await home.validatorRegistry.operators();
+    const before = await cos();
     await spend(user, delegation(scene.site, validator, THOUSAND));
     await next("bond", "option");
     const { signer } = await home.validatorRegistry.operatorOf(validator);
@@ -180,8 +184,9 @@ describe("A holder, by the pages' code", () => {
     await next("revenue");
     await next("revenue");
     expect(await position("revenue")).to.equal(undefined);
-    for (const { action } of await owedOn(scene.site, scene.site.home, user.address))
+    for (const { action } of await owedOn(scene.site, scene.site.home, user.address)) {
       await transact(user, action as Action);
+    }
     expect((await nativeBalance()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
@@ -258,8 +263,9 @@ describe("A holder, by the pages' code", () => {
     const validator = (await home.validatorRegistry.operators())[0] as string;
     const spending = delegation(scene.site, validator, THOUSAND + 1n);
     scene.script.review = () => Promise.reject({ code: "CANCELLED" });
-    for (const attempt of [() => spend(user, spending), async () => transact(user, await node())])
+    for (const attempt of [() => spend(user, spending), async () => transact(user, await node())]) {
       expect(await codeOf(attempt())).to.equal("CANCELLED");
+    }
     expect([scene.prompts, user.journal.entries()]).to.deep.equal([[], []]);
     delete scene.script.review;
     scene.script.wallet = fail(SIGN, { code: 4200 });
@@ -337,7 +343,8 @@ describe("A holder, by the pages' code", () => {
       [{ code: 4001 }, "DECLINED"],
     ] as const) {
       for (const switchesOnAdding of [true, false]) {
-        let [isAdded, isThere] = [false, false];
+        let isAdded = false;
+        let isThere = false;
         scene.script.wallet = (method) => {
           if (method === "eth_chainId" && !isThere) return "0x1";
           if (method === "wallet_addEthereumChain") return ([isAdded, isThere] = [true, switchesOnAdding]);
@@ -351,7 +358,8 @@ describe("A holder, by the pages' code", () => {
   });
 
   it("proves that it has a key before its first deposit, because a smart wallet may have no code yet", async () => {
-    const [own, owner] = [Wallet.createRandom(), Wallet.createRandom()];
+    const own = Wallet.createRandom();
+    const owner = Wallet.createRandom();
     const check = (sign: (signature: (key: typeof own) => Promise<string>) => Promise<string>) => {
       const request: ConnectedAccount["wallet"]["request"] = async ({ method, params = [] }) => {
         if (method !== SIGN) return walletOf(own.address).request({ method, params });
@@ -564,8 +572,10 @@ describe("A holder, by the pages' code", () => {
     const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
     const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];
     scene.script.sequencer = {
-      ...{ accounts: { accounts: [] }, [owner]: { leaves: [account] } },
-      ...{ 40: { ...account, balances }, items: { leaves: [] } },
+      accounts: { accounts: [] },
+      [owner]: { leaves: [account] },
+      40: { ...account, balances },
+      items: { leaves: [] },
     };
     expect((await assetsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
   });

@@ -14,7 +14,8 @@ import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 describe("The pages of mutual cover", () => {
   it("show an unlisted token by its address, warn before joining and paying, and explain its fee", async () => {
     const home = await loadFixture(deployForWebApp);
-    const [{ site, user, reviews }, token] = [accountScene(home), await ethers.deployContract("HostileERC20Mock")];
+    const { site, user, reviews } = accountScene(home);
+    const token = await ethers.deployContract("HostileERC20Mock");
     await home.mutual!.connect(token.runner).createClub(token, 100, "Bait", [user.address, accountAt(0)]);
     await token.mint(user.address, 10n ** 20n);
     const club = (await readClub(site, 1n)) as Club;
@@ -39,7 +40,8 @@ describe("The pages of mutual cover", () => {
 
   it("read a club whose name is not UTF-8 and whose token is none, and no club that does not exist", async () => {
     const home = await loadFixture(deployForWebApp);
-    const [{ site }, mutual] = [accountScene(home), home.mutual!];
+    const { site } = accountScene(home);
+    const mutual = home.mutual!;
     const { to, data } = await mutual.createClub.populateTransaction(mutual, 1, "zzzzzzzz", [
       accountAt(0),
       accountAt(1),

@@ -2,7 +2,8 @@ import { expect } from "chai";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { emittedIn } from "../../web/src/chain/emitted";
 
-const [OURS, STRANGER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+const OURS = `0x${"11".repeat(20)}`;
+const STRANGER = `0x${"22".repeat(20)}`;
 
 describe("The events of a holder's transaction", () => {
   it("are neither hidden nor forged by a stranger's logs in it", () => {

@@ -12,7 +12,10 @@ describe("The withdrawal that covers a shortfall", () => {
   const token = { symbol: "BNB", decimals: 18, asset: 0 } as Token;
   const amountFor = (lacks: string, held: readonly string[], reserve = "0.0002"): bigint | undefined => {
     const balances = held.map((amount, index): Balance => ({
-      ...{ kind: "Balance", index, account: index, asset: 0 },
+      kind: "Balance",
+      index,
+      account: index,
+      asset: 0,
       amount: parseEther(amount),
     }));
     return amountToWithdraw(site, token, balances, { lacks: parseEther(lacks), reserve: parseEther(reserve), max });

@@ -29,18 +29,22 @@ import { runIndexer } from "../support/scenes/runningIndexer";
 import { hardhatChain, siteOf } from "../support/scenes/siteFile";
 import { temporaryFolder } from "../support/temporaryFolder";
 
-const [KEEPER, STRANGER] = [new Wallet(id("keeper")), Wallet.createRandom().address];
+const KEEPER = new Wallet(id("keeper"));
+const STRANGER = Wallet.createRandom().address;
 const cos = (amount: number): bigint => parseEther(`${amount}`);
 /** Longer than the local wait and delay, and than a vote. */
-const [DELAY, VOTE] = [61, 300];
+const DELAY = 61;
+const VOTE = 300;
 const { signal } = new AbortController();
 
 /** The parameters are handed over. The holder pledges 2,000 COS and bonds 9,000 with a validator, which has 3,000. */
 async function start() {
   const home = await loadFixture(deployForWebApp);
-  const [{ multisig, operators }, block] = [await parts(), (await ethers.provider.getBlockNumber()) + 1];
+  const { multisig, operators } = await parts();
+  const block = (await ethers.provider.getBlockNumber()) + 1;
   const { site: plain, user, reviews } = accountScene(home);
-  const [manager, validator] = [home.accessManager.connect(multisig), operators[0]!];
+  const manager = home.accessManager.connect(multisig);
+  const validator = operators[0]!;
   const calls = await handoverCalls(home, "parameters", home.parameters.multisig);
   for (const { data } of calls) await manager.schedule(manager, data, 0);
   await time.increase(DELAY);
@@ -190,7 +194,8 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     );
     const { keeper: given } = siteOf({
       chains: [hardhatChain(writeDeploymentFile(31_337, contracts), scene.endpoint.url)],
-      ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
+      sequencer: "http://127.0.0.1:1",
+      sponsor: { sender: { privateKey: id("sponsor") } },
       keeper: { sender: { privateKey: KEEPER.privateKey } },
     });
     const config = {
@@ -230,7 +235,8 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("refuse a second proposal, offer to cancel an abandoned one, and stop reminding a removed validator", async () => {
-    const [{ site, user, home }, validator] = [scene, await scene.validator.getAddress()];
+    const { site, user, home } = scene;
+    const validator = await scene.validator.getAddress();
     const calls = [call("Marketplace.setFee", 1)];
     const key = await propose(user, calls, "why");
     expect(await codeOf(propose(user, calls, "again"))).to.equal("ProposerHasLiveProposal");
@@ -286,8 +292,9 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     await (await parts()).guardian.sendTransaction({ to: governor, data: `${cancel?.call.data}` });
     expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
 
-    for (const { id } of (await indexer.get<OpenProposals>("/proposals?limit=30")).rows)
+    for (const { id } of (await indexer.get<OpenProposals>("/proposals?limit=30")).rows) {
       if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
+    }
     await time.increase(2 * VOTE);
     await governor
       .connect((await parts()).guardian)

@@ -53,7 +53,8 @@ describe("The pages, with an index that lies or is silent", () => {
   });
 
   it("take neither a hash, a writer, a certificate nor a consent from the index", async () => {
-    const [{ farm, stranger, write }, document] = [records, id("file")];
+    const { farm, stranger, write } = records;
+    const document = id("file");
     const uids = [
       await write(farm, { kind: "notice", text: "Another file", document: id("other") }),
       await write(stranger, { kind: "credit", subject: farm, document }),
@@ -66,7 +67,8 @@ describe("The pages, with an index that lies or is silent", () => {
   });
 
   it("tell an unknown consent from none, and take a hidden one by its own link", async () => {
-    const [{ farm, shop, write }, document] = [records, id("credit")];
+    const { farm, shop, write } = records;
+    const document = id("credit");
     const uid = await write(farm, { kind: "credit", subject: shop, document });
     const consent = await write(shop, { kind: "consent", refersTo: uid, document });
     for (told of [
@@ -94,8 +96,10 @@ describe("The pages, with an index that lies or is silent", () => {
   });
 
   it("let an arbiter rule on no other subject than the one that is shown", async () => {
-    const [files, parcel] = [site.contract("Files", FILES), { x: 0, y: 0 }];
-    const [land, file] = [toBeHex((await parcelOn(site, parcel)).id, 32), id("file")];
+    const files = site.contract("Files", FILES);
+    const parcel = { x: 0, y: 0 };
+    const land = toBeHex((await parcelOn(site, parcel)).id, 32);
+    const file = id("file");
     const fee = { label: "Complain", token: site.cos, amount: await files.read("COMPLAINT_FEE") };
     for (const subject of [land, file]) await spend(user, { ...fee, call: files.call("complain", [subject, "Theft"]) });
     const outcomes = [

@@ -38,7 +38,8 @@ describe("Names, by the pages' code", () => {
 
   it("are not accepted on a network without them, where addresses still are", async () => {
     const { server, network, chains, contracts } = scene.site;
-    const [coreOnly, address] = [chains.map((chain) => ({ ...chain, optional: {} })), Wallet.createRandom().address];
+    const coreOnly = chains.map((chain) => ({ ...chain, optional: {} }));
+    const address = Wallet.createRandom().address;
     const site = new Site(server, network, { chains: coreOnly, contracts, tokens: [] });
     await boughtFor(home, "ada", address);
     expect(await codeOf(resolveAccount(site, "@ada"))).to.equal("NOT_AN_ADDRESS");
@@ -47,7 +48,8 @@ describe("Names, by the pages' code", () => {
 
   it("stand in a review beside the address, and get nothing if they change hands before it is confirmed", async () => {
     const { site, user, script, reviews, prompts } = scene;
-    const [ada, thief] = [(await ethers.getSigners())[5]!, Wallet.createRandom().address];
+    const ada = (await ethers.getSigners())[5]!;
+    const thief = Wallet.createRandom().address;
     await boughtFor(home, "ada-l", ada.address);
     const account = await resolveAccount(site, "@Ada-L");
     const call = { chainId: site.home.chainId, to: account.address, data: "0x", value: 1n };

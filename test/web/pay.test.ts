@@ -22,12 +22,11 @@ async function shopScene() {
   const home = await loadFixture(deployForWebApp);
   // No day may end by itself in a test.
   await time.increaseTo((BigInt(await time.latest()) / DAY + 1n) * DAY);
-  const [scene, { admin }] = [accountScene(home), await actors()];
+  const scene = accountScene(home);
+  const { admin } = await actors();
   const mining = home.mining!.connect(admin);
-  const [listed, imitation] = [
-    await ethers.deployContract("OwnedERC20Mock"),
-    await ethers.deployContract("OwnedERC20Mock"),
-  ];
+  const listed = await ethers.deployContract("OwnedERC20Mock");
+  const imitation = await ethers.deployContract("OwnedERC20Mock");
   for (const token of [listed, imitation]) {
     await token.mint(admin, HUNDRED);
     await token.approve(mining, MaxUint256);
@@ -74,10 +73,12 @@ describe("Paying in a shop", () => {
       `amount=1&bill=${toBeHex(0, 16)}`,
       `amount=-1&${bill}`,
       `amount=${"9".repeat(15)}&${bill}`,
-    ])
+    ]) {
       expect(parseBill(site, SHOP, query), query).to.equal(undefined);
-    for (const payee of ["bakery", SHOP.slice(0, -1), ZeroAddress, site.cos.address, `${mining.target}`])
+    }
+    for (const payee of ["bakery", SHOP.slice(0, -1), ZeroAddress, site.cos.address, `${mining.target}`]) {
       expect(parseBill(site, payee, ""), payee).to.equal(undefined);
+    }
   });
 
   it("pays no commission for a stranger's token, or for one that is mined out", async () => {

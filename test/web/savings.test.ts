@@ -31,10 +31,8 @@ describe("Savings, by the pages' code and the index", () => {
 
   const read = () => scene.read(safe);
   const act = (who: ConnectedAccount, method: string, ...args: unknown[]) => {
-    const [{ address: to, chain }, data] = [
-      moduleOf(scene.site),
-      SAVINGS_MODULE.dynamic.encodeFunctionData(method, [safe, ...args]),
-    ];
+    const { address: to, chain } = moduleOf(scene.site);
+    const data = SAVINGS_MODULE.dynamic.encodeFunctionData(method, [safe, ...args]);
     return transact(who, { label: method, call: { chainId: chain.chainId, to, data, errors: [SAVINGS_MODULE] } });
   };
   const pay = async (amount: bigint, token = scene.nativeToken) =>
@@ -137,8 +135,9 @@ describe("Savings, by the pages' code and the index", () => {
       3,
       `5 BNB is sent to ${eve.address} immediately.`,
     ]);
-    for (const bad of [`key=${bob.address}`, `pay=${FRIEND}-1-${FRIEND}`, "delay=1e3", "data=0x00"])
+    for (const bad of [`key=${bob.address}`, `pay=${FRIEND}-1-${FRIEND}`, "delay=1e3", "data=0x00"]) {
       expect(await codeOf(joint(`nonce=1&${bad}`)), bad).to.equal("BAD_LINK");
+    }
     await sendJoint(eve, await joint(query));
     expect(await read()).to.deep.include({ partners: [bob.address], threshold: 2 });
     expect([await ethers.provider.getBalance(FRIEND), await codeOf(joint(query))]).to.deep.equal([
@@ -169,11 +168,9 @@ describe("Savings, by the pages' code and the index", () => {
   });
 
   it("count as accepted only by the account's own call, and as savings only if they are genuine", async () => {
-    const [named, looped, forged] = [
-      await scene.save(eve, bob),
-      await scene.save(eve, bob),
-      await scene.save(eve, bob),
-    ];
+    const named = await scene.save(eve, bob);
+    const looped = await scene.save(eve, bob);
+    const forged = await scene.save(eve, bob);
     const afterBob = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "uint256"], [bob.address, 2]));
     await setStorageAt(looped, afterBob, bob.address);
     await setCode(FRIEND, await ethers.provider.getCode(SAFE_CONTRACTS.SafeL2));
@@ -182,8 +179,9 @@ describe("Savings, by the pages' code and the index", () => {
     const wanted = JSON.stringify({ accepted: [safe], invited: [named] }).toLowerCase();
     for (safe of [looped, forged, named]) await act(eve, "checkIn");
     await saver(bob, (found) => JSON.stringify(found) === wanted);
-    for (const each of [looped, forged, FRIEND, bob.address])
+    for (const each of [looped, forged, FRIEND, bob.address]) {
       expect(await readWaiting(scene.site, each)).to.equal(null);
+    }
     await setCode(SAFE_CONTRACTS.SafeProxyFactory, "0x");
     expect(await codeOf(scene.save(eve))).to.equal("NO_SAFE");
   });

@@ -17,15 +17,14 @@ import { optionsFor, parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/support";
 
-const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
+const ONE = parseEther("1");
+const PLENTY = parseEther("100000");
 
 /** A deployment that got its router later, and has no pools yet. */
 async function withRouter() {
-  const [before, file, { deployer: trader, multisig }] = [
-    await deployForWebApp(),
-    await writeDeploymentFile(),
-    await parts(),
-  ];
+  const before = await deployForWebApp();
+  const file = await writeDeploymentFile();
+  const { deployer: trader, multisig } = await parts();
   const apps = { ...before.parameters.apps, swap: { address: await createSwapRouter(trader) } };
   const deploymentStore = fileDeploymentStore(file);
   await deploymentStore.save(before.deploymentFile);
@@ -74,10 +73,12 @@ async function setup() {
   const scene = accountScene(fixture.deployment);
   const { site, user } = scene;
   const listed = (address: unknown, symbol: string): Token => ({ ...site.cos, address: `${address}`, symbol });
-  const [GOLD, HOST] = [listed(fixture.gold.target, "GOLD"), listed(fixture.hostile.target, "HOST")];
+  const GOLD = listed(fixture.gold.target, "GOLD");
+  const HOST = listed(fixture.hostile.target, "HOST");
   /** Swaps, and returns what has arrived, or the code of a refusal that has cost no tokens. */
   const trade = async (from: Token, to: Token, amount = ONE, slippage = 50n): Promise<bigint | string> => {
-    const [had, before] = [await balanceOf(from, user.address), await balanceOf(to, user.address)];
+    const had = await balanceOf(from, user.address);
+    const before = await balanceOf(to, user.address);
     try {
       await swap(user, await offerFor(site, from, to, amount), slippage);
       return (await balanceOf(to, user.address)) - before;
@@ -122,10 +123,8 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
     const { before, file, router } = await withRouter();
     const { user: stranger, deployer: trader } = await parts();
     const at = (address: unknown) => new Contract(`${address}`, ABI, stranger);
-    const [factory, wrapped] = [
-      at(await at(router).getFunction("factory")()),
-      at(await at(router).getFunction("WETH")()),
-    ];
+    const factory = at(await at(router).getFunction("factory")());
+    const wrapped = at(await at(router).getFunction("WETH")());
     const createPair = factory.getFunction("createPair");
     const pool = at(await createPair.staticCall(wrapped, before.token.cos));
     await createPair(wrapped, before.token.cos);
@@ -160,14 +159,15 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
     expect(before - (await cos.balanceOf(trader))).to.be.below(10_000n);
   });
 
-  for (const [bnbSent, cosSent, then] of CASES)
+  for (const [bnbSent, cosSent, then] of CASES) {
     it(`sets its own price after ${bnbSent} wei of WBNB, ${cosSent} wei of COS and ${then}`, async () => {
       const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
       await wrapped.getFunction("transfer")(pool, bnbSent);
       await cos.transfer(pool, cosSent);
       if (then !== "nothing") await pool.getFunction(then)(...(then === "mint" ? [stranger] : []));
       await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
-      const [inBnb, inCos] = [await wrapped.getFunction("balanceOf")(pool), await cos.balanceOf(pool)];
+      const inBnb = await wrapped.getFunction("balanceOf")(pool);
+      const inCos = await cos.balanceOf(pool);
       expect(inBnb).to.be.closeTo(100n * ONE, ONE / 10n);
       expect(inCos).to.be.closeTo(10n * inBnb, ONE / 1_000n);
       // The shares of everyone else are worth no more than the stranger put in, apart from rounding.
@@ -175,6 +175,7 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
       const others: bigint = shares - BigInt(await pool.getFunction("balanceOf")(trader));
       expect((2n * inCos * others) / shares).to.be.at.most(10n * bnbSent + cosSent + 10n ** 10n);
     });
+  }
 });
 
 describe("A swap", () => {
@@ -224,8 +225,9 @@ describe("A swap", () => {
       "NO_POOL",
     );
     expect(await trade(HOST, GOLD, 1n)).to.equal("BAD_AMOUNT");
-    for (const account of [user.address, ...(await offerFor(site, COS, GOLD, ONE)).pools])
+    for (const account of [user.address, ...(await offerFor(site, COS, GOLD, ONE)).pools]) {
       await gold.setFrozenTokens(account, PLENTY);
+    }
     expect([await trade(GOLD, COS), await trade(COS, GOLD)]).to.deep.equal([
       "ERC7943InsufficientUnfrozenBalance",
       "POOL_BLOCKED",
@@ -247,7 +249,9 @@ describe("A swap", () => {
     const logsOf = async (address: string[]) =>
       (await ethers.provider.getLogs({ fromBlock, address })).map((log) => ({
         ...log,
-        ...{ address: log.address.toLowerCase(), blockNumber: BigInt(log.blockNumber), logIndex: log.index },
+        address: log.address.toLowerCase(),
+        blockNumber: BigInt(log.blockNumber),
+        logIndex: log.index,
       }));
     const swaps = new Swaps(router.toLowerCase(), cos);
     const client = new SwapRouter(router, cos, (to, data) => ethers.provider.call({ to, data }));

@@ -42,7 +42,8 @@ function citations(root: string): ReadonlyMap<string, ReadonlySet<string>> {
  */
 export function invariantsPage(root: string): string {
   const cited = citations(root);
-  const [defined, problems] = [new Set<string>(), [] as string[]];
+  const defined = new Set<string>();
+  const problems = [] as string[];
   const depthOf = (path: string): number => (path.includes("/apps/") ? 2 : path.includes("/services/") ? 1 : 0);
   const chapters = [...filesBelow(root, SPECIFICATION, ".md")].sort((a, b) => depthOf(a) - depthOf(b));
   const sections = chapters.flatMap((chapter) => {
@@ -59,8 +60,9 @@ export function invariantsPage(root: string): string {
     return items.length === 0 ? [] : [`## ${titleOf(text)}`, `The full statements are in ${link}.`, items.join("\n")];
   });
   for (const [id, files] of cited) {
-    if (!defined.has(id))
+    if (!defined.has(id)) {
       problems.push(`${[...files].join(", ")} cites ${id}, which ${SPECIFICATION} does not define.`);
+    }
   }
   if (problems.length > 0) throw new Error(problems.join("\n"));
   const introduction = [

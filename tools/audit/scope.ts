@@ -42,7 +42,9 @@ const total = (files: readonly SourceFile[]): string =>
 
 function summary(files: readonly SourceFile[]): readonly string[] {
   const row = (name: string, own: readonly SourceFile[]): readonly string[] => [
-    ...[name, `${own.length}`, total(own)],
+    name,
+    `${own.length}`,
+    total(own),
     total(own.filter(({ hasCode }) => hasCode)),
   ];
   const rows = Array.from(modulesOf(files), ([module, own]) => row(code(module), own));
@@ -75,7 +77,9 @@ export function scopePage(root: string): string {
     "nSLOC counts the lines that contain code, without blank lines and comments, as the project's formatter wraps them.\n" +
       "The last column also leaves out files that declare only interfaces and types. `npm run snapshot -- audit` generates\n" +
       "this page, and `npm test` fails if it is out of date.",
-    ...["## In scope", ...summary(core), ...fileTables.flat()],
+    "## In scope",
+    ...summary(core),
+    ...fileTables.flat(),
     "## Out of scope",
     "Test contracts in `contracts/mocks` and the OpenZeppelin library are out of scope. So are the optional applications,\n" +
       "which the mainnet does not deploy by default. Each needs its own audit before it holds funds.",

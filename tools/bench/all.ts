@@ -38,7 +38,8 @@ const ROWS = [
 async function main(): Promise<void> {
   const origin = provenance();
   const benchmarks = Object.entries(COMMANDS.bench).filter(([name]) => name !== "all");
-  const [seconds, failed] = [{} as Record<string, number>, [] as string[]];
+  const seconds = {} as Record<string, number>;
+  const failed = [] as string[];
   for (const [index, [name, program]] of benchmarks.entries()) {
     const started = process.uptime();
     console.log(`\n${name} (${index + 1} of ${benchmarks.length}, after ${Math.round(started)} s)`);

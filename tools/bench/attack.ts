@@ -75,7 +75,8 @@ function attacking({ site, honest }: Scene, attack: Orders["attack"], addresses:
 
 /** Samples the processes' memory, and whether a visitor at another address is served, until `signal` aborts. */
 async function observe(site: PublicSite, pids: Readonly<Record<string, number | undefined>>, signal: AbortSignal) {
-  const [megabytes, visits] = [new Map<string, number>(), [] as Promise<boolean>[]];
+  const megabytes = new Map<string, number>();
+  const visits = [] as Promise<boolean>[];
   const visitor = siteClient({ ...site, address: "127.0.2.1" });
   const visit = () => Promise.all([ask(visitor, "/network"), ask(visitor, "/rollup/games")]).then(Boolean, () => false);
   for (; !signal.aborted; await delay(SAMPLE_MS)) {
@@ -93,11 +94,13 @@ async function measure({ site, honest, opponent }: Scene, disturb: Disturbance) 
   const games = [];
   while (games.length < TABLES) games.push(await sitDown(opponent, honest));
   await delay(SIT_MS);
-  const [before, ended] = [await site.processes(), new AbortController()];
+  const before = await site.processes();
+  const ended = new AbortController();
   const stop = await disturb();
   const observing = observe(site, before, ended.signal);
   const outcomes = await Promise.all(games.map((play) => play())).finally(() => ended.abort());
-  const [observed, responses] = [await observing, await stop()];
+  const observed = await observing;
+  const responses = await stop();
   const replyMs = outcomes.flatMap((outcome) => outcome.replyMs);
   await delay(RECOVERY_MS);
   const after = await site.processes();
@@ -109,7 +112,8 @@ async function measure({ site, honest, opponent }: Scene, disturb: Disturbance) 
     processesEnded: Object.entries(before).filter(
       ([name, pid]) => after[name] !== pid || residentMegabytes(pid ?? 0) === 0,
     ).length,
-    ...{ ...observed, responses },
+    ...observed,
+    responses,
   };
 }
 
@@ -123,9 +127,12 @@ function summaryOf(normal: Measured, runs: readonly Measured[]) {
     return [name, Number((peak / usual).toFixed(2))] as const;
   });
   return {
-    ...{ wagersLost: sum("wagersLost"), lateMoves: sum("lateMoves"), moves: sum("moves") },
+    wagersLost: sum("wagersLost"),
+    lateMoves: sum("lateMoves"),
+    moves: sum("moves"),
     slowestMoveMs: Math.max(...runs.map(({ slowestMoveMs }) => slowestMoveMs)),
-    ...{ processesEnded: sum("processesEnded"), memoryRatios: Object.fromEntries(ratios) },
+    processesEnded: sum("processesEnded"),
+    memoryRatios: Object.fromEntries(ratios),
   };
 }
 
@@ -162,8 +169,9 @@ async function run(site: PublicSite, chosen: readonly string[]): Promise<void> {
   }
   if (summary.wagersLost + summary.lateMoves + summary.processesEnded > 0) process.exitCode = 1;
   for (const [name, ratio] of Object.entries(summary.memoryRatios)) {
-    if (ratio > MAX_MEMORY_RATIO)
+    if (ratio > MAX_MEMORY_RATIO) {
       console.warn(`missed the aim for memory: ${name} used ${ratio} times its normal amount`);
+    }
   }
 }
 

@@ -66,11 +66,16 @@ async function main(size: Size): Promise<void> {
     const large = await measureFaults(database, "large", Math.max(PLAYERS, size.accounts), size.largeFaults);
     const total = (key: "faults" | "receipts" | "lostReceipts" | "doubleAcknowledged") => small[key] + large[key];
     const results = {
-      ...{ ...provenance(), faults: total("faults"), receipts: total("receipts") },
-      ...{ lostReceipts: total("lostReceipts"), doubleAcknowledged: total("doubleAcknowledged") },
+      ...provenance(),
+      faults: total("faults"),
+      receipts: total("receipts"),
+      lostReceipts: total("lostReceipts"),
+      doubleAcknowledged: total("doubleAcknowledged"),
       // The worse of the two, so that the many faults of the small rollup cannot hide a slow takeover of the large one.
       pauseP95Ms: Math.max(small.pauseP95Ms, large.pauseP95Ms),
-      ...{ ...throughput, small, large },
+      ...throughput,
+      small,
+      large,
     };
     console.log(JSON.stringify(results));
     if (Object.entries(DEFAULTS).every(([key, value]) => size[key as keyof Size] >= value)) record("failover", results);

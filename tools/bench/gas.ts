@@ -38,7 +38,8 @@ async function measureSend(fixture: GatewayFixture, length: number): Promise<{ f
  * is approved first, as `qsc:exchange` does.
  */
 async function measureLockAndSend(): Promise<{ first: number; warm: number }> {
-  const [{ gateway }, of] = [await deployGateway(), await actors()];
+  const { gateway } = await deployGateway();
+  const of = await actors();
   const token = await deployCOS(of.alice.address);
   const counterpart = "0x1111111111111111111111111111111111111111";
   const links = [{ chainId: REMOTE_CHAIN, counterpart, inbound: UNLIMITED }];

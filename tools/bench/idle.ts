@@ -49,7 +49,8 @@ async function measureFootprint() {
     const startCpuSeconds = usageOf(network.pid).cpuSeconds;
     console.log(`npm start is ready after ${startCpuSeconds} CPU seconds. Waiting for its opening traffic to end...`);
     await delay(OPENING_MS);
-    const [began, before] = [performance.now(), usageOf(network.pid)];
+    const began = performance.now();
+    const before = usageOf(network.pid);
     await delay(IDLE_MS);
     const { processes, memoryMegabytes, writtenBytes } = usageOf(network.pid);
     const seconds = (performance.now() - began) / 1_000;
@@ -70,7 +71,8 @@ type Calls = Map<string, Map<string, number>>;
 
 async function measureIdle(counted: Calls) {
   counted.clear();
-  const [began, used] = [performance.now(), usageOf(process.pid).cpuSeconds];
+  const began = performance.now();
+  const used = usageOf(process.pid).cpuSeconds;
   await delay(IDLE_MS);
   const seconds = (performance.now() - began) / 1_000;
   const cores = round((usageOf(process.pid).cpuSeconds - used) / seconds);

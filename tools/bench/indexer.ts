@@ -84,7 +84,10 @@ async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "bench-index-"));
   const endpoint = await serveChains(BLOCKS);
   const chains = [SOURCE, TARGET].map((chainId) => ({
-    ...{ name: `chain-${chainId}`, rpcUrls: [`${endpoint.url}/${chainId}`], logRange: 50, requestTimeoutMs: 60_000 },
+    name: `chain-${chainId}`,
+    rpcUrls: [`${endpoint.url}/${chainId}`],
+    logRange: 50,
+    requestTimeoutMs: 60_000,
     deploymentFile: { chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } },
   }));
   const settings = { pollMs: 1_000, requestsPerSecond: 100_000, store: { sqlite: join(folder, "indexer.sqlite") } };

@@ -39,8 +39,9 @@ async function main(): Promise<void> {
     console.log(`measuring ${name} (${index + 1} of ${chosen.length}, after ${Math.round(process.uptime())} s)`);
     Object.assign(results, await measureParts([measure]));
     // Gas and charges are the same on every machine.
-    if (name !== "contract" && name !== "players")
+    if (name !== "contract" && name !== "players") {
       results.machines = { ...(results.machines as object), [name]: MACHINE };
+    }
     const shares = sharesOf(results);
     if (shares !== undefined) {
       Object.assign(results, { followerShares: shares, followerShare: Math.max(...Object.values(shares)) });

@@ -90,9 +90,15 @@ async function soak(network: LocalNetwork, token: LinkedToken) {
 async function main(): Promise<void> {
   await useFastKeccak();
   const deployed = await deployLocalNetwork({
-    ...{ directory: resolve(__dirname, "../../.data/bench-soak"), onProgress: console.log },
-    ...{ operators: 2, blockTime: BLOCK_SECONDS, layer2: true, apps: [], adjust },
-    ...{ preload: COLLECT_GARBAGE, sequencerPreload: COLLECT_GARBAGE },
+    directory: resolve(__dirname, "../../.data/bench-soak"),
+    onProgress: console.log,
+    operators: 2,
+    blockTime: BLOCK_SECONDS,
+    layer2: true,
+    apps: [],
+    adjust,
+    preload: COLLECT_GARBAGE,
+    sequencerPreload: COLLECT_GARBAGE,
     challengeSeconds: 7 * Number(DAY),
     // The rounds carry little data, so checkpoints must be more frequent than usual for the log to be truncated at all.
     sequencerSettings: { batch: { ageMs: 500 }, checkpointBytes: 10_000 },

@@ -14,7 +14,10 @@ import { record } from "./record";
 // `npm run bench -- visitors` measures the CPU use of the Nostr relay, and of the web server in front of it, while a
 // crowd of visitors walks around in one place.
 
-const [VISITORS, WARM_MS, WALK_MS, STAND_MS] = [200, 3_000, 10_000, 2_000];
+const VISITORS = 200;
+const WARM_MS = 3_000;
+const WALK_MS = 10_000;
+const STAND_MS = 2_000;
 const MAX_CORES = 0.5;
 
 /** Runs a server, and responds to each message from the parent process with its CPU time in milliseconds. */
@@ -44,9 +47,12 @@ async function main(): Promise<void> {
   }
   const measure = async (milliseconds: number) => {
     const used = () => Promise.all([relay, web].map((child) => (child.send("cpu"), responseOf<number>(child))));
-    const [before, since, { frames, bytes }] = [await used(), performance.now(), got];
+    const before = await used();
+    const since = performance.now();
+    const { frames, bytes } = got;
     await delay(milliseconds);
-    const [after, time] = [await used(), performance.now() - since];
+    const after = await used();
+    const time = performance.now() - since;
     const cores = (at: number) => Number((((after[at] as number) - (before[at] as number)) / time).toFixed(3));
     const each = (count: number) => Number(((1_000 * count) / time / VISITORS).toFixed(1));
     const perVisitor = { framesPerSecond: each(got.frames - frames), bytesPerSecond: each(got.bytes - bytes) };
@@ -55,7 +61,8 @@ async function main(): Promise<void> {
   // Each visitor walks in its own circle, with a radius of up to ten metres, on its own timer.
   const walks = links.map((link, at) =>
     setInterval(() => {
-      const [radius, angle] = [1 + (at % 10), at + performance.now() / (1_000 + 10 * at)];
+      const radius = 1 + (at % 10);
+      const angle = at + performance.now() / (1_000 + 10 * at);
       link.send("POSE", [radius * Math.cos(angle), 0, radius * Math.sin(angle), angle % 360]);
     }, SIGHT.tickMs),
   );

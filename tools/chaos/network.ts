@@ -74,8 +74,13 @@ export async function startChaosNetwork(
   const api = new SequencerApi(sequencerUrl, fetch);
   await until("the sequencer", async () => (await api.info().catch(() => undefined)) !== undefined);
   return {
-    ...{ ...network, ...started, origin: urlOf(site.web), tokens: { gold, frost } },
-    ...{ sequencerUrl, pair, postgres: shared?.postgres },
+    ...network,
+    ...started,
+    origin: urlOf(site.web),
+    tokens: { gold, frost },
+    sequencerUrl,
+    pair,
+    postgres: shared?.postgres,
     async stop() {
       await Promise.all([...sequencers, ...services].map((service) => service.stop()));
       await Promise.all([network.stop(), shared?.stop()]);
@@ -100,7 +105,8 @@ async function startSite(deployed: LocalChains, options: Options, shared: Shared
   const fileOf = async (name: string, own: object = {}): Promise<string> => {
     const chains = (["home", "remote"] as const).map(async (key) => ({
       ...(await chainFile(name, deployed[key], options)),
-      ...{ ...LOCAL.chains.names[key], walletRpc: deployed[key].node.url },
+      ...LOCAL.chains.names[key],
+      walletRpc: deployed[key].node.url,
     }));
     return stringify({ directory, chains: await Promise.all(chains), ...parts, ...own });
   };

@@ -33,7 +33,8 @@ export function readOptions(args: readonly string[]): ChaosOptions {
   const minutes = given("minutes") ?? DEFAULT_MINUTES;
   if (minutes <= 0 || minutes > MAX_MINUTES) throw new Error(`--minutes is ${minutes}: give up to ${MAX_MINUTES}`);
   const seed = given("seed") ?? randomInt(SEEDS);
-  if (!Number.isInteger(seed) || seed >= SEEDS)
+  if (!Number.isInteger(seed) || seed >= SEEDS) {
     throw new Error(`--seed is ${seed}: give a whole number below ${SEEDS}`);
+  }
   return { minutes, seed, standby: values.standby === true };
 }

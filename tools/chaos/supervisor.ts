@@ -55,8 +55,9 @@ export class Supervisor {
   async watch(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       for (const process of this.processes) {
-        if (!process.isRunning() && !this.busy.has(process.name))
+        if (!process.isRunning() && !this.busy.has(process.name)) {
           void this.revive(process, signal).catch(() => undefined);
+        }
       }
       await delay(POLL_MS, undefined, { signal }).catch(() => undefined);
     }

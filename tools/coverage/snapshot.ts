@@ -35,7 +35,10 @@ export function tables({ total: all, modules, gaps }: CoverageSnapshot): string 
     ]),
   );
   return [
-    ...[row(["Module", "Lines", "Branches"]), row(["---", "---", "---"]), ...stats, ""],
+    row(["Module", "Lines", "Branches"]),
+    row(["---", "---", "---"]),
+    ...stats,
+    "",
     ...(reasons.length === 0
       ? ["The tests reach every line and branch."]
       : [row(["Location", "Code that no test reaches", "Reason"]), row(["---", "---", "---"]), ...reasons]),

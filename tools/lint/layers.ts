@@ -33,8 +33,10 @@ const fromRoot = (path: string): string => relative(ROOT, path).replaceAll(sep, 
  * repository's root belong to no layer. Every layer may import the root's `package.json`, which has the version.
  */
 export function layerViolation(file: string, specifier: string): string | undefined {
-  const [source, target] = [fromRoot(file), fromRoot(resolve(dirname(file), specifier))];
-  const [from, to] = [layerOf(source), layerOf(target)];
+  const source = fromRoot(file);
+  const target = fromRoot(resolve(dirname(file), specifier));
+  const from = layerOf(source);
+  const to = layerOf(target);
   if (!specifier.startsWith(".") || !LAYERS.has(from) || target === "package.json") return undefined;
   const allowed = new Set([from]);
   for (const layer of allowed) for (const below of LAYERS.get(layer) ?? []) allowed.add(below);

@@ -45,7 +45,8 @@ export async function prepareTests(): Promise<TestRun> {
   loadSolc();
   process.removeAllListeners("unhandledRejection").on("unhandledRejection", () => undefined);
   let replaced: Codes = new Map();
-  const [read, built] = [artifacts.readArtifact.bind(artifacts), new Map<string, Artifact>()];
+  const read = artifacts.readArtifact.bind(artifacts);
+  const built = new Map<string, Artifact>();
   artifacts.readArtifact = async (name) => {
     const artifact = built.get(name) ?? (await read(name));
     built.set(name, artifact);

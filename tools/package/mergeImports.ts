@@ -19,13 +19,14 @@ export function mergeImports(code: string): string {
     const { parent } = node;
     const isKey = ts.isBindingElement(parent) ? parent.propertyName === node : "name" in parent && parent.name === node;
     if (ts.isShorthandPropertyAssignment(parent)) edits.push([node.end, node.end, `: ${name}`]);
-    else if (ts.isExportSpecifier(parent) && !parent.propertyName)
+    else if (ts.isExportSpecifier(parent) && !parent.propertyName) {
       edits.push([node.getStart(), node.getStart(), `${name} as `]);
-    else if (!isKey) edits.push([node.getStart(), node.end, name]);
+    } else if (!isKey) edits.push([node.getStart(), node.end, name]);
   };
   const imports = source.statements.filter(ts.isImportDeclaration);
   for (const statement of imports) {
-    const [module, clause] = [statement.moduleSpecifier.getText(), statement.importClause];
+    const module = statement.moduleSpecifier.getText();
+    const clause = statement.importClause;
     const list = clause?.name === undefined ? clause?.namedBindings : undefined;
     if (list !== undefined && ts.isNamedImports(list)) {
       const names = modules.get(module) ?? new Map<string, ts.ImportSpecifier>();

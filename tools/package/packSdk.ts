@@ -150,7 +150,8 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
  */
 function withShortLocals(code: string): string {
   const { statements } = ts.createSourceFile("module.js", code, ts.ScriptTarget.Latest, true);
-  const [imports, exports] = [statements.filter(ts.isImportDeclaration), statements.filter(ts.isExportDeclaration)];
+  const imports = statements.filter(ts.isImportDeclaration);
+  const exports = statements.filter(ts.isExportDeclaration);
   const body = statements.filter((each) => !ts.isImportDeclaration(each) && !ts.isExportDeclaration(each));
   const textOf = (part: readonly ts.Node[]): string => part.map((each) => `${each.getText()}\n`).join("");
   const shortened = transformSync(textOf(body), { minifyIdentifiers: true, minifySyntax: true, charset: "utf8" }).code;

@@ -68,8 +68,9 @@ function namesOf(part: Part): readonly string[] {
 /** Returns the module that a node imports from, and the imported name unless it takes the whole module. */
 function importOf(node: ts.Node): { readonly module: string; readonly name?: string | undefined } | undefined {
   const unquoted = (literal: ts.Node): string => literal.getText().slice(1, -1);
-  if (ts.isImportTypeNode(node))
+  if (ts.isImportTypeNode(node)) {
     return { module: unquoted(node.argument), name: node.qualifier?.getText().split(".")[0] };
+  }
   if (ts.isImportSpecifier(node) || ts.isExportSpecifier(node)) {
     const whole = ts.findAncestor(node.parent, ts.isStatement);
     const imported = whole && importOf(whole);
@@ -82,7 +83,8 @@ function importOf(node: ts.Node): { readonly module: string; readonly name?: str
 function textOf(statement: ts.Statement, kept: ReadonlySet<ts.Node>): string {
   const parts = partsOf(statement).filter((part) => kept.has(part));
   if (parts.length === 0) return "";
-  const [{ text }, list] = [statement.getSourceFile(), listOf(statement)];
+  const { text } = statement.getSourceFile();
+  const list = listOf(statement);
   const replace = (start: number, end: number, replacement: string): string =>
     text.slice(statement.pos, start) + replacement + text.slice(end, statement.end);
   if (list) return replace(list.getStart(), list.end, `{ ${parts.map((part) => part.getText()).join(", ")} }`);

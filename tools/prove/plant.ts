@@ -81,7 +81,8 @@ export function plantAll(plants: readonly Plant[], read: (file: string) => strin
     const edits = plants.flatMap((plant, index) =>
       fileOf(plant) === file ? [editOf(original, plant, index + 1)] : [],
     );
-    let [source, done] = ["", 0];
+    let source = "";
+    let done = 0;
     for (const { start, end, text } of edits.sort((a, b) => a.start - b.start)) {
       if (start < done) throw new Error(`Two planted bugs overlap at \`${original.slice(start, end)}\` in ${file}.`);
       [source, done] = [source + original.slice(done, start) + text, end];

@@ -68,8 +68,9 @@ function main(): void {
   const methods = new Set(selected.map(({ method }) => method));
   installForge();
   if (methods.has("symbolic")) installHalmos();
-  if (methods.has("invariants"))
+  if (methods.has("invariants")) {
     console.log(`Fuzzing with --seed ${fuzzing.seed} --runs ${fuzzing.runs}, ${DEPTH} actions per run.`);
+  }
   const results = [...methods].flatMap((method) => {
     const suites = selected.filter((suite) => suite.method === method);
     return options.planted ? checkPlants(method, suites, all, fuzzing) : checkContracts(method, suites, fuzzing);

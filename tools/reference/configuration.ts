@@ -28,9 +28,12 @@ export function configurationPages(root: string): Pages {
   const deployment = pageOf([
     "# Deployment parameters",
     "`npx hardhat deploy` reads its parameters from the file in `deploy/networks` that is named after the network.",
-    ...["## BNB Smart Chain", ...fileBlocks(root, "deploy/networks/bsc.yaml")],
-    ...["## BNB Smart Chain testnet", ...fileBlocks(root, "deploy/networks/bscTestnet.yaml")],
-    ...["## Environment variables", ...fileBlocks(root, ".env.example", "sh")],
+    "## BNB Smart Chain",
+    ...fileBlocks(root, "deploy/networks/bsc.yaml"),
+    "## BNB Smart Chain testnet",
+    ...fileBlocks(root, "deploy/networks/bscTestnet.yaml"),
+    "## Environment variables",
+    ...fileBlocks(root, ".env.example", "sh"),
   ]);
   return new Map([
     ["configuration/deployment.md", deployment],

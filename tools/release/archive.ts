@@ -19,8 +19,9 @@ export async function writeArchive(folder: string, file: string): Promise<void> 
   const below = readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => path.replaceAll(sep, "/"));
   const entries = ["", ...below.sort()];
   // The permissions must not depend on the umask of whoever builds the release.
-  for (const path of entries.map((entry) => join(folder, entry)))
+  for (const path of entries.map((entry) => join(folder, entry))) {
     chmodSync(path, statSync(path).isFile() ? 0o644 : 0o755);
+  }
   const paths = entries.map((entry) => posix.join(basename(folder), entry));
   await create(
     { file, cwd: dirname(folder), gzip: true, portable: true, noDirRecurse: true, mtime: FIXED_TIME },

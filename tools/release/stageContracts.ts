@@ -11,7 +11,8 @@ import { ROOT } from "./manifest";
  */
 export async function stageContracts(folder: string): Promise<void> {
   await compileContracts();
-  const [artifacts, compilations] = [buildArtifacts(), buildCompilations()];
+  const artifacts = buildArtifacts();
+  const compilations = buildCompilations();
   for (const subfolder of ["artifacts", "inputs"]) mkdirSync(join(folder, subfolder), { recursive: true });
   copyFileSync(join(ROOT, "LICENSE"), join(folder, "LICENSE"));
   for (const name of CONTRACT_NAMES) {

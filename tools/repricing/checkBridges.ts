@@ -55,7 +55,8 @@ class Lane {
 
   private backlog(inSeq: number, ackSeq: bigint): Backlog {
     const { remote } = this;
-    const [header, messages] = [remote.header(), remote.messages.slice(inSeq)];
+    const header = remote.header();
+    const messages = remote.messages.slice(inSeq);
     const digest = headerDigest(header, remote.target);
     return {
       proven: { header, digest, proof: proveQuorum(this.signers, digest), quorum: "" },
@@ -148,8 +149,9 @@ async function raiseMinGas({ multisig }: GethChain, { gateway, accessManager, pa
   await mined(manager.schedule(gateway, data, 0));
   await delay(1_000 * Number(parameters.delays.lanes));
   // Gas is estimated against the latest block, so that block must be from after the delay.
-  for (let block = 0n; block <= parameters.delays.lanes; block++)
+  for (let block = 0n; block <= parameters.delays.lanes; block++) {
     await mined(multisig.sendTransaction({ to: multisig }));
+  }
   await mined(manager.execute(gateway, data));
 }
 

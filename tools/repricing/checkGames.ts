@@ -11,7 +11,8 @@ const STAKE = 1_000n;
 /** Checks that a game can be played with its registered `callGas`, and that a deferred payout can be withdrawn. */
 export async function checkGames(chain: GethChain, { games }: Deployment): Promise<void> {
   const { engine, channels, registry } = games ?? assert.fail("the deployment has no games");
-  const [first, second] = [chain.deployer, chain.multisig];
+  const first = chain.deployer;
+  const second = chain.multisig;
 
   const terms = { setup: "0x", players: 2, token: ZeroAddress, stake: STAKE, moveSeconds: 600, lifeSeconds: 86_400 };
   await mined(engine.createGame(GAME, { ...terms, invited: [] }, { value: STAKE }));

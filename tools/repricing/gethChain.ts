@@ -25,7 +25,8 @@ export async function mined(sent: Promise<{ wait(): Promise<{ readonly gasUsed: 
 
 export function connectGeth({ url, chainId }: LocalNode): GethChain {
   const provider = providerAt(url, chainId);
-  const [deployer, multisig] = [accountOf(0).connect(provider), accountOf(1).connect(provider)];
+  const deployer = accountOf(0).connect(provider);
+  const multisig = accountOf(1).connect(provider);
   return { provider, deployer, multisig };
 }
 
@@ -37,7 +38,8 @@ export async function deployChecked(
 ): Promise<Deployment> {
   const { provider, deployer: signer } = chain;
   const { gas } = await preflight({ deployer: signer.address, provider, parameters, artifacts: testArtifacts });
-  let [used, largest] = [0n, 0n];
+  let used = 0n;
+  let largest = 0n;
   const observe = ({ gasUsed = 0n }: { readonly gasUsed?: bigint }): void => {
     used += gasUsed;
     if (gasUsed > largest) largest = gasUsed;

@@ -11,7 +11,8 @@ export const AUDIT_PAGES = { "docs/security/scope.md": scopePage, "docs/security
 /** Updates or checks the audit scope and the list of invariants. Returns true if both were up to date. */
 export function snapshotAuditPages(check: boolean): boolean {
   const results = Object.entries(AUDIT_PAGES).map(([page, generate]) => {
-    const [file, text] = [join(ROOT, page), generate(ROOT)];
+    const file = join(ROOT, page);
+    const text = generate(ROOT);
     const isCurrent = existsSync(file) && readFileSync(file, "utf8") === text;
     console.log(`${page}: ${isCurrent ? "as before" : "changed"}`);
     if (!check) writeFileSync(file, text);

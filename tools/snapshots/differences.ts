@@ -13,7 +13,8 @@ export function differences(
 
 function changed(before: unknown, now: unknown): readonly string[] {
   if (Array.isArray(before) && Array.isArray(now)) {
-    const [was, is] = [before.map(String), now.map(String)];
+    const was = before.map(String);
+    const is = now.map(String);
     const gone = was.filter((line) => !is.includes(line)).map((line) => `- ${line}`);
     const added = is.filter((line) => !was.includes(line)).map((line) => `+ ${line}`);
     if (gone.length + added.length > 0) return [...gone, ...added];

@@ -27,7 +27,8 @@ export async function snapshotGas(check: boolean): Promise<boolean> {
     const file = resolve(__dirname, "../..", results);
     const text = (): string => (existsSync(file) ? readFileSync(file, "utf8") : "{}");
     const read = (): Measurements => Object.fromEntries(measurements(JSON.parse(text())));
-    const [before, was] = [text(), read()];
+    const before = text();
+    const was = read();
     const status = await runNode(program, "ignore");
     const changed = differences(was, settled(was, read()));
     // Restore the file even if the benchmark failed.

@@ -62,7 +62,8 @@ function readable(value: unknown): unknown {
 }
 
 function write(name: string, content: unknown): void {
-  const [file, text] = [join(FOLDER, `${name}.json`), `${JSON.stringify(readable(content), null, 2)}\n`];
+  const file = join(FOLDER, `${name}.json`);
+  const text = `${JSON.stringify(readable(content), null, 2)}\n`;
   if (!process.argv.includes("--check")) return writeFileSync(file, text);
   if (readFileSync(file, "utf8") === text) return;
   console.log(`${file} differs`);
@@ -72,11 +73,23 @@ function write(name: string, content: unknown): void {
 /** Returns a `LeafContext` with arbitrary values for the fields that a transaction kind uses. */
 function someLeafContext(kind: TransactionKind): LeafContext {
   const some: LeafContext = {
-    ...{ receiver: player(2).address, asset: 3, id: (1n << 255n) + 7n },
-    ...{ gameId: 9n, rules: RULES, rakeBps: 250, stake: (1n << 127n) + 1n },
-    ...{ players: 3, moveSeconds: 7_200, lifeSeconds: 720_000, setup: Uint8Array.of(5, 0, 5) },
-    ...{ opening: (1n << 254n) + 5n, seller: player(6).address, items: new Uint8Array(64).fill(3) },
-    ...{ feeBps: 125, startBy: 1_800_000_600n, guests: player(5).address },
+    receiver: player(2).address,
+    asset: 3,
+    id: (1n << 255n) + 7n,
+    gameId: 9n,
+    rules: RULES,
+    rakeBps: 250,
+    stake: (1n << 127n) + 1n,
+    players: 3,
+    moveSeconds: 7_200,
+    lifeSeconds: 720_000,
+    setup: Uint8Array.of(5, 0, 5),
+    opening: (1n << 254n) + 5n,
+    seller: player(6).address,
+    items: new Uint8Array(64).fill(3),
+    feeBps: 125,
+    startBy: 1_800_000_600n,
+    guests: player(5).address,
   };
   return Object.fromEntries(
     Object.keys(TRANSACTIONS[kind].leafContext).map((name) => [name, some[name]]),
@@ -84,7 +97,8 @@ function someLeafContext(kind: TransactionKind): LeafContext {
 }
 
 function transactions(): readonly unknown[] {
-  const [key, to] = [player(3).address, player(4).address];
+  const key = player(3).address;
+  const to = player(4).address;
   const all: { readonly [Kind in TransactionKind]: Omit<Extract<Transaction, { kind: Kind }>, "kind"> } = {
     Transfer: { signerSlot: 4, from: 2, to: 4_294_967_295, amount: 1_230_000_000_000_000_000n },
     TransferToNew: { from: 7, to, amount: 34_359_738_367n * 10n ** 27n },
@@ -137,20 +151,40 @@ function transactions(): readonly unknown[] {
 }
 
 function leaves(): readonly unknown[] {
-  const [owner, address, receiver] = [player(0).address, player(1).address, player(2).address];
+  const owner = player(0).address;
+  const address = player(1).address;
+  const receiver = player(2).address;
   const key = { address, expiry: 1_900_000_000n, scope: 5, gameId: 9n, asset: 3, budget: 10n ** 18n, nonce: 8n };
   const offer = { amount: 2n, receive: 2, market: 12, feeBps: 250, price: 9n, until: 1_800_000_000n };
   const market = { id: 1n << 200n, asset: 1, royaltyBps: 1_000, feeBps: 250, royalties: 40n, fees: 10n };
   const seat = { balance: 2, key: address, guest: 0, nonce: 7n };
   const session = {
-    ...{ game: 5, stake: 10n ** 18n, players: 3, joined: 2, phase: 0, moveSeconds: 7_200, lifeSeconds: 720_000 },
-    ...{ deadline: 0n, endsBy: 0n, opening: (1n << 255n) + 6n, startBy: 1_800_000_600n, extensions: 0 },
+    game: 5,
+    stake: 10n ** 18n,
+    players: 3,
+    joined: 2,
+    phase: 0,
+    moveSeconds: 7_200,
+    lifeSeconds: 720_000,
+    deadline: 0n,
+    endsBy: 0n,
+    opening: (1n << 255n) + 6n,
+    startBy: 1_800_000_600n,
+    extensions: 0,
     seats: [seat, { ...seat, balance: 4, guest: 2 }, FREE_SEAT],
-    ...{ state: Uint8Array.of(1, 2, 3), guests: Uint8Array.of(...owner, ...receiver), items: [1n << 200n, 0n] },
+    state: Uint8Array.of(1, 2, 3),
+    guests: Uint8Array.of(...owner, ...receiver),
+    items: [1n << 200n, 0n],
   };
   const finished = {
-    ...{ players: 2, phase: 1, deadline: 1_800_007_200n, endsBy: 1_800_000_900n, extensions: 3 },
-    ...{ seats: session.seats.slice(0, 2), guests: new Uint8Array(), items: [] },
+    players: 2,
+    phase: 1,
+    deadline: 1_800_007_200n,
+    endsBy: 1_800_000_900n,
+    extensions: 3,
+    seats: session.seats.slice(0, 2),
+    guests: new Uint8Array(),
+    items: [],
   };
   const all: readonly Leaf[] = [
     { kind: "Account", owner, nonce: 0n, keys: [] },

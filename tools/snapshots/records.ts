@@ -11,7 +11,8 @@ const exists = (source: string): boolean => existsSync(resolve(__dirname, "../..
  * again. With `check`, nothing is written. Returns true if the results refer only to contracts that exist.
  */
 export function snapshotRecords(check: boolean): boolean {
-  const [{ contracts, gaps }, mutation] = [readRecord(), recorded()];
+  const { contracts, gaps } = readRecord();
+  const mutation = recorded();
   const deleted = Object.keys({ ...contracts, ...mutation }).filter((source) => !exists(source));
   for (const source of deleted) console.log(`coverage and mutation records: contracts/${source} no longer exists`);
   if (deleted.length > 0 && !check) {

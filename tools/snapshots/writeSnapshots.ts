@@ -135,8 +135,9 @@ async function main(): Promise<void> {
   let compiled: ReturnType<Contracts> | undefined;
   const contracts: Contracts = () => (compiled ??= production());
   const same: boolean[] = [];
-  for (const name of subjects.length > 0 ? subjects : USUAL)
+  for (const name of subjects.length > 0 ? subjects : USUAL) {
     same.push(await (SUBJECTS[name] as Snapshot)(check, contracts));
+  }
   if (!check || !same.includes(false)) return;
   process.exitCode = 1;
   const command = ["npm run snapshot", ...(subjects.length > 0 ? ["--", ...subjects] : [])].join(" ");

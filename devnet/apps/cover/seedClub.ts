@@ -9,10 +9,12 @@ const CAP = parseEther("100");
  * because that would take 30 days.
  */
 export async function seedClub({ network: { home }, tokens, fund }: Seeding): Promise<void> {
-  const [{ mutual }, cos] = [home.deployment, tokens.cos.home];
+  const { mutual } = home.deployment;
+  const cos = tokens.cos.home;
   if (mutual === undefined) return;
   const newcomer = () => Wallet.createRandom(home.provider);
-  const [creator, friends] = [newcomer(), [newcomer(), newcomer()]];
+  const creator = newcomer();
+  const friends = [newcomer(), newcomer()];
   for (const { address } of [creator, ...friends]) await fund(address);
   const creation = await mutual.connect(creator).createClub(cos, CAP, "Broken gamepads", friends, AMPLE_GAS);
   const clubId = (await creation.wait())?.logs[0]?.topics[1] as string;

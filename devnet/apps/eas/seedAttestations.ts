@@ -21,11 +21,14 @@ export async function seedAttestations({ network: { home }, fund }: Seeding): Pr
     return new NonceManager(wallet);
   };
   // The farm uses the local token issuer's account, because that account is certified.
-  const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
+  const farm = home.account(ACCOUNTS.issuer);
+  const mill = await firm();
+  const shop = await firm();
   const call = (to: string, data: string) => provider.call({ to, data });
   const reader = new EasReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
-  for (const kind of ATTESTATION_KINDS)
+  for (const kind of ATTESTATION_KINDS) {
     await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
+  }
   const write = async (writer: Signer, content: AttestationContent, subject?: Signer) => {
     const data = encodeAttest({ ...content, subject: await subject?.getAddress() });
     const receipt = await (await writer.sendTransaction({ to: eas, data })).wait();

@@ -68,10 +68,9 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
   await pass(parameters.delays.admin);
   for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);
   const receipt = await send((data) => manager.interface.encodeFunctionData("execute", [manager.target, data]));
-  const [deploymentStore, reader] = [
-    fileDeploymentStore(deploymentPath),
-    await AdminTxReader.over(deployment.deploymentFile, artifacts),
-  ];
-  const [deploymentFile, adminTx] = [await deploymentStore.load(), receipt && reader.adminTxOf(receipt)];
+  const deploymentStore = fileDeploymentStore(deploymentPath);
+  const reader = await AdminTxReader.over(deployment.deploymentFile, artifacts);
+  const deploymentFile = await deploymentStore.load();
+  const adminTx = receipt && reader.adminTxOf(receipt);
   if (deploymentFile && adminTx) await deploymentStore.save(withAdminTx(deploymentFile, adminTx));
 }

@@ -18,6 +18,7 @@ export async function seedItems({ network: { home, remote, artifacts }, fund, se
     () => games.assets.connect(wallet).setApprovalForAll(lockbox, true),
     async () => lockbox.describe(chainId, id, 0, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id, 0) }),
     async () => lockbox.send(chainId, wallet, id, 1, 0, 0, { ...AMPLE_GAS, value: await lockbox.fee(chainId, 0) }),
-  ])
+  ]) {
     await (await step()).wait();
+  }
 }

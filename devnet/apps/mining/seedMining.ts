@@ -4,7 +4,8 @@ import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
 /** The example campaign's daily issuance and price ceiling. The ceiling equals the price of GOLD in its swap pool. */
-const [DAILY_ISSUE, CEILING] = [parseEther("2"), parseEther("0.02")];
+const DAILY_ISSUE = parseEther("2");
+const CEILING = parseEther("0.02");
 
 /**
  * Creates and funds a payment rewards campaign for GOLD, locks some tokens in it and makes one payment. FROST gets no
@@ -18,7 +19,8 @@ export async function seedMining({ network: { home }, tokens, fund }: Seeding): 
       "cannot create the sample rewards campaign, because ConsumptionMining is not deployed on the home chain",
     );
   }
-  const [cos, gold] = [tokens.cos.home.connect(operator), tokens.gold.home.connect(operator)];
+  const cos = tokens.cos.home.connect(operator);
+  const gold = tokens.gold.home.connect(operator);
   await fund(operator.address);
   for (const send of [
     () => mining.connect(home.account(ACCOUNTS.issuer)).create(gold, operator, DAILY_ISSUE, CEILING, AMPLE_GAS),
@@ -27,6 +29,7 @@ export async function seedMining({ network: { home }, tokens, fund }: Seeding): 
     () => mining.fund(gold, parseEther("80"), parseEther("10"), AMPLE_GAS),
     () => mining.lock(gold, parseEther("10"), AMPLE_GAS),
     () => mining.pay(gold, Wallet.createRandom(), parseEther("1200"), toBeHex(0, 16), AMPLE_GAS),
-  ])
+  ]) {
     await (await send()).wait();
+  }
 }

@@ -73,7 +73,8 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
   const treasure = await lockFile(TREASURE, lock);
   const parcels = [];
   for (const { x, y, scene, files } of townPlan(Object.values(network.games), { ...fileIdOf(treasure), lock })) {
-    const [bytes, isLocked] = [jsonFile(scene), scene.models.some((model) => model.lock)];
+    const bytes = jsonFile(scene);
+    const isLocked = scene.models.some((model) => model.lock);
     await send(world, "claim", x, y);
     const sent = await send(world, "build", x, y, digestOf(fileIdOf(bytes).cid), bytes.length);
     parcels.push({ x, y, sent, files: [bytes, ...files, ...(isLocked ? [treasure] : [])] });

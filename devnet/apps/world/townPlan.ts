@@ -15,7 +15,8 @@ export const TOP_HAT = drawGlb(({ drum }) => {
 export const CROWN = drawGlb(({ drum, ball }) => {
   drum(GOLD, [0.27, 0.24, 0.14], [0, -0.07, 0], 10);
   for (let point = 0; point < 5; point++) {
-    const [x, z] = [0.23 * Math.sin(0.4 * Math.PI * point), 0.23 * Math.cos(0.4 * Math.PI * point)];
+    const x = 0.23 * Math.sin(0.4 * Math.PI * point);
+    const z = 0.23 * Math.cos(0.4 * Math.PI * point);
     drum(GOLD, [0, 0.08, 0.2], [x, 0.06, z], 4);
     ball(RUST, 0.04, [x, 0.27, z]);
   }
@@ -28,19 +29,22 @@ export const TREASURE = drawGlb(({ drum, ball, box }) => {
   drum(GOLD, [0.25, 0.9, 1], [0, 0.8, -2]);
   drum(GOLD, [1.3, 0.3, 1.6], [0, 1.8, -2]);
   ball(GLOW + 0x9ff3ff, 0.9, [0, 4.4, -2]);
-  for (const x of [-3.6, 3.6])
+  for (const x of [-3.6, 3.6]) {
     for (const z of [-3.5, -0.5, 2.5]) {
       box(WOOD, [1.3, 0.8, 0.9], [x, 0, z]);
       ball(GLOW + GOLD, 0.42, [x, 0.9, z]);
       drum(TEAL, [0.05, 0.08, 3], [1.35 * x, 0, z], 6);
       ball(LAMP, 0.22, [1.35 * x, 3.1, z]);
     }
+  }
 });
 
 type Piece = readonly [KitName, x: number, z: number, turn?: number];
 type Plot = readonly [x: number, y: number, name: string, pieces: readonly Piece[]];
 
-const [EAST, NORTH, WEST] = [90, 180, 270];
+const EAST = 90;
+const NORTH = 180;
+const WEST = 270;
 const garden = (house: KitName, turn: number, one: KitName, other: KitName): readonly Piece[] => [
   ...([
     [house, 0, -1, turn],

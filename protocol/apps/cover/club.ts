@@ -50,7 +50,8 @@ export const hasSeat = (seats: bigint, seat: bigint): boolean => (seats >> seat)
  * voted on and still open.
  */
 export function claimTimes(claim: { readonly openedAt: bigint; readonly isSettled: boolean }, now: bigint) {
-  const [endsAt, expiresAt] = [claim.openedAt + 7n * DAY, claim.openedAt + 14n * DAY];
+  const endsAt = claim.openedAt + 7n * DAY;
+  const expiresAt = claim.openedAt + 14n * DAY;
   return { endsAt, expiresAt, isVoting: now < endsAt, isOpen: !claim.isSettled && now < expiresAt };
 }
 

@@ -3,7 +3,8 @@ import * as z from "zod";
 import type { Allocation } from "../../token/allocation";
 
 /** The limits that the `Distributions` contract enforces. */
-const [MAX_ALLOCATIONS, MAX_LABEL_BYTES] = [16, 40];
+const MAX_ALLOCATIONS = 16;
+const MAX_LABEL_BYTES = 40;
 const DAY_SECONDS = 86_400;
 const SHARE_DECIMALS = 6;
 const WHOLE = parseUnits("100", SHARE_DECIMALS);
@@ -61,18 +62,21 @@ export function parseDistribution(content: unknown, decimals: number, now: numbe
   const start = file.start === undefined ? now : Math.floor(Date.parse(file.start) / 1_000);
   if (start <= 0) throw new RangeError("start: must be a time after 1970");
   const allocations = file.allocations.flatMap((entry) => phasesOf(entry, amountOf(entry, supply, decimals), start));
-  if (allocations.length > MAX_ALLOCATIONS)
+  if (allocations.length > MAX_ALLOCATIONS) {
     throw new RangeError(
       `there are ${allocations.length} allocations, counting each phase, but the maximum is ${MAX_ALLOCATIONS}`,
     );
+  }
   for (const { label, amount } of allocations) {
     if (amount === 0n) throw new RangeError(`${label}: the amount is 0, so increase or remove this allocation`);
-    if (toUtf8Bytes(label).length > MAX_LABEL_BYTES)
+    if (toUtf8Bytes(label).length > MAX_LABEL_BYTES) {
       throw new RangeError(`${label}: the label must be at most ${MAX_LABEL_BYTES} bytes`);
+    }
   }
   const sum = allocations.reduce((total, { amount }) => total + amount, 0n);
-  if (sum !== supply)
+  if (sum !== supply) {
     throw new RangeError(`the allocations add up to ${formatUnits(sum, decimals)}, but the supply is ${file.supply}`);
+  }
   return { supply, allocations };
 }
 
@@ -87,10 +91,11 @@ function unitsOf(key: string, text: string, decimals: number): bigint {
 function amountOf({ label, share = "", amount }: Entry, supply: bigint, decimals: number): bigint {
   if (amount !== undefined) return unitsOf(label, amount, decimals);
   const product = supply * parseUnits(share.replace(/ ?%/, ""), SHARE_DECIMALS);
-  if (product % WHOLE !== 0n)
+  if (product % WHOLE !== 0n) {
     throw new RangeError(
       `${label}: ${share} of the supply is not a whole number of base units, so set an amount instead`,
     );
+  }
   return product / WHOLE;
 }
 

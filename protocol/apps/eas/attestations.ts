@@ -44,7 +44,8 @@ type Field = (typeof FIELDS)[number];
  * @param columns The schema's field declarations in order, keyed by the `AttestationContent` field that each one holds.
  */
 function schemaOf(columns: Partial<Record<Field, string>>, needs: readonly Field[], allows: readonly Field[]) {
-  const [text, isRevocable] = [Object.values(columns).join(), allows.includes("expires")];
+  const text = Object.values(columns).join();
+  const isRevocable = allows.includes("expires");
   const uid = solidityPackedKeccak256(["string", "address", "bool"], [text, ZeroAddress, isRevocable]);
   return { uid, text, isRevocable, encoded: Object.keys(columns) as Field[], needs, allows };
 }
@@ -140,7 +141,10 @@ export function decodeAttestation(raw: RawAttestation): EasAttestation | undefin
   const kind = kindOf(raw.schema);
   if (kind === undefined || raw.revocable !== SCHEMAS[kind].isRevocable) return undefined;
   const given = Object.entries({
-    ...{ subject: recipient.toLowerCase(), refersTo: refUID, expires: expirationTime, revoked: revocationTime },
+    subject: recipient.toLowerCase(),
+    refersTo: refUID,
+    expires: expirationTime,
+    revoked: revocationTime,
     ...decodeData(kind, data),
   })
     .filter(([, value]) => value !== 0n && value !== ZeroHash && value !== ZeroAddress)

@@ -13,7 +13,9 @@ export type Saver = z.infer<typeof saverSchema>;
 
 export const scheduledTxSchema = z
   .object({
-    ...{ safe: address, txId: count, administers: z.boolean() },
+    safe: address,
+    txId: count,
+    administers: z.boolean(),
     dueAt: time.describe(
       "Unix seconds of the run after the last one that was made. `scheduledTxOf` leaves out missed ones.",
     ),

@@ -4,8 +4,12 @@ import { POLLS } from "../../abi/polls";
 /* The parameters, limits and messages of secret polls. The cryptography is implemented in `ringSignature.ts`. */
 
 export const POLL_LIMITS = {
-  ...{ minMembers: 5, maxMembers: 128, minChoices: 2, maxChoices: 8 },
-  ...{ questionBytes: 400, choiceBytes: 100 },
+  minMembers: 5,
+  maxMembers: 128,
+  minChoices: 2,
+  maxChoices: 8,
+  questionBytes: 400,
+  choiceBytes: 100,
 } as const;
 
 /**
@@ -75,8 +79,10 @@ export const seated = (members: readonly string[]): string[] =>
   [...new Set(members.map((member) => member.toLowerCase()))].sort();
 
 const domainOf = ({ chainId, contract }: PollPlace) => ({
-  ...{ name: "COS polls", version: "1" },
-  ...{ chainId, verifyingContract: contract },
+  name: "COS polls",
+  version: "1",
+  chainId,
+  verifyingContract: contract,
 });
 
 /** Returns the EIP-712 typed data that a member signs so that another account can register the member's ring key. */

@@ -9,7 +9,8 @@ const Curve = bn254.G1.Point;
 const { Fp, Fn, BASE } = Curve;
 type Element = typeof BASE;
 
-const [KEY_LABEL, SCOPE_LABEL] = [id("cos-gamenet/polls/key/1"), id("cos-gamenet/polls/scope/1")];
+const KEY_LABEL = id("cos-gamenet/polls/key/1");
+const SCOPE_LABEL = id("cos-gamenet/polls/scope/1");
 /**
  * The domain separator for deriving ring keys. Never change it, because registered members would derive a different key
  * and could no longer vote.
@@ -48,7 +49,8 @@ export const ringKeyOf = (secret: bigint): Point => BASE.multiply(secret).toAffi
 
 /** Creates a Schnorr proof that `member` knows the secret of its ring key. */
 export function proveKey(secret: bigint, { chainId, contract, pollId }: PollPlace, member: string): ProvenKey {
-  const [key, context] = [ringKeyOf(secret), hashOf(KEY_LABEL, chainId, contract, pollId, member)];
+  const key = ringKeyOf(secret);
+  const context = hashOf(KEY_LABEL, chainId, contract, pollId, member);
   const nonce = scalarOf(wordsOf([secret, context]));
   const challenge = Fn.create(hashOf(context, key.x, key.y, ...coordinatesOf(BASE.multiply(nonce))));
   return { key, challenge, response: Fn.sub(nonce, Fn.mul(challenge, secret)) };
@@ -74,7 +76,8 @@ function baseOf(scope: bigint): Element {
  * derives the following challenge from one key's challenge and response.
  */
 function linksOf(scope: bigint, base: Element, { choice, payee, tag }: Pick<Ballot, "choice" | "payee" | "tag">) {
-  const [message, tagged] = [hashOf(scope, choice, payee, tag.x, tag.y), Curve.fromAffine(tag)];
+  const message = hashOf(scope, choice, payee, tag.x, tag.y);
+  const tagged = Curve.fromAffine(tag);
   const challengeOf = (left: Element, right: Element): bigint =>
     Fn.create(hashOf(message, ...coordinatesOf(left), ...coordinatesOf(right)));
   const next = (key: Point, challenge: bigint, response: bigint): bigint =>
@@ -96,7 +99,9 @@ export function signBallot(
   { choice, payee }: Pick<Ballot, "choice" | "payee">,
   entropy: Uint8Array,
 ): Ballot | undefined {
-  const [{ ring }, key, scope] = [poll, ringKeyOf(secret), scopeOf(poll)];
+  const { ring } = poll;
+  const key = ringKeyOf(secret);
+  const scope = scopeOf(poll);
   const own = ring.findIndex(({ x, y }) => x === key.x && y === key.y);
   if (own < 0) return undefined;
   const base = baseOf(scope);
@@ -121,7 +126,9 @@ export function signBallot(
  * or whether the choice exists.
  */
 export function isSigned(poll: RingPoll, ballot: Ballot): boolean {
-  const [{ ring }, { tag, challenge, responses }, scope] = [poll, ballot, scopeOf(poll)];
+  const { ring } = poll;
+  const { tag, challenge, responses } = ballot;
+  const scope = scopeOf(poll);
   const areScalars = [challenge, ...responses].every((scalar) => Fn.isValid(scalar));
   if (!isValid(tag) || !areScalars || responses.length !== ring.length) return false;
   const { next } = linksOf(scope, baseOf(scope), ballot);

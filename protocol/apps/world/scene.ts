@@ -10,7 +10,8 @@ import { CID } from "../../files/cid";
  * The width of a parcel, and the distance between the centers of adjacent parcels, in meters. The gap between parcels
  * is a street.
  */
-export const [PARCEL_METRES, PITCH_METRES] = [16, 20];
+export const PARCEL_METRES = 16;
+export const PITCH_METRES = 20;
 /** The largest parcel coordinate. Coordinates range from `-EDGE` to `EDGE`. */
 export const EDGE = 150;
 /**

@@ -12,7 +12,9 @@ const file = z.object({ cid: z.string(), size: count.describe("Bytes.") });
 
 export const parcelSchema = z
   .object({
-    ...{ x: count, y: count, id: amount.describe("Its id in `GameAssets`.") },
+    x: count,
+    y: count,
+    id: amount.describe("Its id in `GameAssets`."),
     holder: address.optional().describe("The vault while the parcel is on layer 2. Absent if it was burned."),
     scene: file.optional().describe("Absent if it is empty, burned or blocked."),
     isBlocked: z.boolean().describe("True while a ruling blocks the parcel, or the file of its scene."),
@@ -29,7 +31,9 @@ export const indexedCreationSchema = z
     creator: address,
     uri: z.string().describe(`Empty if it has more than ${MAX_URI_CHARACTERS} characters.`),
     price: amount.describe("Wei of COS; 0 if it is not for sale."),
-    ...{ cap: amount, sold: amount, bound: z.boolean() },
+    cap: amount,
+    sold: amount,
+    bound: z.boolean(),
     isBlocked: z.boolean().describe("True while a ruling blocks the creation or its metadata file."),
   })
   .describe("A model, a wearable or a ticket that anybody has published.");
@@ -43,7 +47,11 @@ const subject = hash.describe("A file's SHA-256 digest, or the ID of a parcel or
 export const blockedSchema = z.object({ subject, until: time });
 
 export const complaintSchema = z.object({
-  ...{ id: count, subject, plaintiff: address, reason: z.string(), opened: place },
+  id: count,
+  subject,
+  plaintiff: address,
+  reason: z.string(),
+  opened: place,
   responses: count.describe("Their number; `/complaints/{id}/responses` has them."),
   closed: place
     .extend({

@@ -75,7 +75,8 @@ const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);
  * than this can never be posted.
  */
 export function savedMicros(challengeSeconds: bigint): bigint {
-  const [half, cap] = [(challengeSeconds * MICROS) / 2n, MAX_SAVED_WORK_SECONDS * MICROS];
+  const half = (challengeSeconds * MICROS) / 2n;
+  const cap = MAX_SAVED_WORK_SECONDS * MICROS;
   return half < cap ? half : cap;
 }
 

@@ -63,7 +63,8 @@ function pointInG1(bytes: Uint8Array) {
 function valueAt(elements: readonly bigint[], point: bigint): bigint {
   // Accumulating the sum as a fraction avoids a field inversion per element. The final denominator is point^4096 − 1,
   // which cancels out of the formula.
-  let [numerator, denominator] = [0n, 1n];
+  let numerator = 0n;
+  let denominator = 1n;
   for (const [index, element] of elements.entries()) {
     const root = pointOf(index);
     const distance = Fr.sub(point, root);

@@ -75,8 +75,9 @@ export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): 
   const market = leafOf(view, transaction.market, "Market");
   if (item === undefined || receiving?.account !== item.account) return RESULT.WrongLeaf;
   // A market's ID is the item ID without the serial number in its low 128 bits.
-  if (market?.id !== item.id - BigInt.asUintN(128, item.id) || market.asset !== receiving.asset)
+  if (market?.id !== item.id - BigInt.asUintN(128, item.id) || market.asset !== receiving.asset) {
     return RESULT.WrongLeaf;
+  }
   if (amount > item.amount || (amount !== 0n && price === 0n)) return RESULT.WrongAmount;
   const result = authorize(step, item.account, ITEMS);
   if (result !== RESULT.Applied) return result;
@@ -109,14 +110,16 @@ export function buyItem(step: Step, transaction: TransactionOf<"ItemBuy">): Resu
   const isForOther = !same(offer.buyer, NO_ADDRESS) && !same(offer.buyer, owner);
   if (isForOther || market.feeBps > offer.feeBps) return RESULT.WrongTerms;
   const { time } = step.context;
-  if (time > transaction.validUntil || !isOpen(offer, view.leaf(item.account) as Account, time))
+  if (time > transaction.validUntil || !isOpen(offer, view.leaf(item.account) as Account, time)) {
     return RESULT.WrongTime;
+  }
   const total = amount * price;
   if (total > pay.amount) return RESULT.WrongAmount;
   const result = spend(step, transaction.pay, total, { scope: SCOPE.Transfers });
   if (result !== RESULT.Applied) return result;
 
-  const [royalty, fee] = [(total * BigInt(market.royaltyBps)) / BPS, (total * BigInt(market.feeBps)) / BPS];
+  const royalty = (total * BigInt(market.royaltyBps)) / BPS;
+  const fee = (total * BigInt(market.feeBps)) / BPS;
   view.put(offer.market, { ...market, royalties: plus(market.royalties, royalty), fees: plus(market.fees, fee) });
   credit(view, offer.receive, total - royalty - fee);
   moveItem(view, item, move);

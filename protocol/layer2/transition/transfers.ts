@@ -62,8 +62,9 @@ export function withdraw(step: Step, transaction: TransactionOf<"Withdraw">): Re
   const { account, asset } = from;
   const { owner, nonce } = view.leaf(account) as LeafOf<"Account">;
   const result = spend(step, transaction.from, amount, OWNER_ONLY);
-  if (result === RESULT.Applied)
+  if (result === RESULT.Applied) {
     view.append({ kind: "Exit", owner, asset, amount, receiver, fee, account, nonce, fillDeadline });
+  }
   return result;
 }
 

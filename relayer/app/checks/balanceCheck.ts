@@ -28,9 +28,11 @@ export interface BalanceDeps {
  * @param samples The balances, oldest first.
  */
 export function timeLeftMs(samples: readonly BalanceSample[]): number | undefined {
-  const [first, last] = [samples[0], samples.at(-1)];
+  const first = samples[0];
+  const last = samples.at(-1);
   if (first === undefined || last === undefined || last.at - first.at < MIN_OBSERVED_MS) return undefined;
-  let [spent, previous] = [0n, first.balance];
+  let spent = 0n;
+  let previous = first.balance;
   for (const { balance } of samples) {
     if (balance < previous) spent += previous - balance;
     previous = balance;
@@ -51,7 +53,9 @@ export function balanceCheck(access: ChainAccess, account: string, { balances, c
   const { subject, labels } = onChain(access.config);
   const min = maxGasPrice * RESERVE_GAS;
   return {
-    ...{ name: "balance", subject, labels },
+    name: "balance",
+    subject,
+    labels,
     async read(signal) {
       const now = { balance: await access.balance(account, signal), at: Math.floor(clock.now()) };
       const stored = await balances.since({ chainId, account }, now.at - WINDOW_MS);

@@ -58,7 +58,9 @@ export function diskChecks(directories: readonly DataDirectory[]): readonly Stat
   return [...disks.values()].map((directory) => {
     const labels = { directory: directory.path };
     return {
-      ...{ name: "disk", subject: directory.name, labels },
+      name: "disk",
+      subject: directory.name,
+      labels,
       async read() {
         const { free, size, isLow, summary } = await diskSpace(directory);
         return {

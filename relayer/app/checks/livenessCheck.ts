@@ -24,7 +24,10 @@ interface Contracts {
 export function livenessCheck(access: ChainAccess, contracts: Contracts, signers: readonly string[]): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
-    ...{ name: "liveness checks", subject, labels, isExpensive: true },
+    name: "liveness checks",
+    subject,
+    labels,
+    isExpensive: true,
     async read(signal) {
       const view = access.views(LIVENESS, contracts.liveness, signal);
       const { account } = await readOwnValidator(access, contracts.registry, signers, signal);

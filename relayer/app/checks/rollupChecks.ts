@@ -11,7 +11,8 @@ export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTO
 /** Checks that the rollup is not frozen, and that its batches are posted on time. */
 export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
   return {
-    ...{ name: "rollup", ...onChain(access.config) },
+    name: "rollup",
+    ...onChain(access.config),
     async read(signal) {
       const { state, summary } = await rollupService(access, rollup, signal);
       return {
@@ -38,7 +39,9 @@ export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
 export function sequencerCheck(access: ChainAccess, rollup: string, account: string): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
-    ...{ name: "sequencer bond", subject, labels },
+    name: "sequencer bond",
+    subject,
+    labels,
     async read(signal) {
       const view = access.views(ROLLUP, rollup, signal);
       const { bond, leavingAt, sequencer } = await view("posterOf", account);

@@ -13,7 +13,9 @@ import { onChain, problemIf, type StateCheck } from "./stateCheck";
 export function signerSetCheck(access: ChainAccess, own: readonly string[], clock: Pick<Clock, "now">): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
-    ...{ name: "signer set", subject, labels },
+    name: "signer set",
+    subject,
+    labels,
     async read(signal) {
       const { epoch, validUntil, signers } = await access.currentEpoch(signal);
       if (epoch === 0n) {
@@ -59,7 +61,10 @@ export function quorumCheck(
 ): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
-    ...{ name: "quorum", subject, labels, isExpensive: true },
+    name: "quorum",
+    subject,
+    labels,
+    isExpensive: true,
     async read(signal) {
       const { reserve, summary } = await quorumReserve(settings, access, registry, own, signal);
       return {

@@ -10,7 +10,9 @@ import { onChain, problemIf, type Problem, type StateCheck } from "./stateCheck"
 export function validatorCheck(access: ChainAccess, registry: string, signers: readonly string[]): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
-    ...{ name: "validator", subject, labels },
+    name: "validator",
+    subject,
+    labels,
     async read(signal) {
       const validator = await readOwnValidator(access, registry, signers, signal);
       const { account, status, signer, returnDeadline } = validator;

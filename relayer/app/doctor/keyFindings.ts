@@ -87,7 +87,8 @@ async function signerFindings(
   const usable = (name: string, source: KeySource): Promise<Finding> =>
     "rpc" in source ? typedDataFinding(name, source, "validator", signal) : openFinding(name, source, keys);
   const findings = [await usable("signer", signer), ...(nextSigner ? [await usable("nextSigner", nextSigner)] : [])];
-  const [current, next] = [await knownAddress(signer), nextSigner && (await knownAddress(nextSigner))];
+  const current = await knownAddress(signer);
+  const next = nextSigner && (await knownAddress(nextSigner));
   if (current === undefined) return findings;
   const own = next === undefined ? [current] : [current, next];
   const access = chains.map((chain) => new ChainAccess(chain));

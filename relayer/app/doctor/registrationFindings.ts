@@ -34,7 +34,8 @@ export function registrationFindings(
         "current signing key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
-        const [{ absence }, returnDeadline] = [await view("operatorOf", account), await view("closableAt", account)];
+        const { absence } = await view("operatorOf", account);
+        const returnDeadline = await view("closableAt", account);
         const description = describeValidator({ account, status, absence, returnDeadline }, access.config.chainId);
         return isMember(status) ? description : fail(description);
       },

@@ -49,8 +49,16 @@ export function transactionFinding(
     await key.requireListed(signal);
     for (const chainId of needs.chainIds) {
       const test: UnsignedTransaction = {
-        ...{ type: 2, chainId, nonce: 0n, gasLimit: 0n, to: key.address, value: 0n, data: "0x" },
-        ...{ maxFeePerGas: 1n, maxPriorityFeePerGas: 1n, maxFeePerBlobGas: 1n },
+        type: 2,
+        chainId,
+        nonce: 0n,
+        gasLimit: 0n,
+        to: key.address,
+        value: 0n,
+        data: "0x",
+        maxFeePerGas: 1n,
+        maxPriorityFeePerGas: 1n,
+        maxFeePerBlobGas: 1n,
         blobVersionedHashes: [versionedHash(EMPTY_BLOB.commitment)],
       };
       await key.requestTransaction(test, signal);

@@ -18,10 +18,12 @@ export async function enrol(file: string, key: string, address: string): Promise
     present.flow = false;
     present.add(entry);
   } else if (isOwn(present)) return;
-  else if ((present ?? "") === "") values.set(key, address);
-  else
+  else if ((present ?? "") === "") {
+    values.set(key, address);
+  } else {
     throw configError([
       `${file}: ${key} is already set to ${String(present)}. Clear the value, or use the keystore of that account.`,
     ]);
+  }
   await writeFile(file, values.toString({ lineWidth: 0 }));
 }

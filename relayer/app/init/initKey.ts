@@ -22,7 +22,8 @@ export interface InitKey {
  */
 export async function initKey(parent: string, name: string): Promise<InitKey> {
   const folder = join(parent, "keys");
-  const [keystore, passwordFile] = [join(folder, `${name}.json`), join(folder, `${name}.password`)];
+  const keystore = join(folder, `${name}.json`);
+  const passwordFile = join(folder, `${name}.password`);
   if (!existsSync(keystore)) {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(passwordFile)) await writeFile(passwordFile, randomBytes(24).toString("hex"), { mode: 0o600 });

@@ -14,8 +14,9 @@ export interface InitOptions {
 }
 
 function parsePort(value: string): number {
-  if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535)
+  if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535) {
     throw new InvalidArgumentError("The port must be an integer from 1 to 65535.");
+  }
   return Number(value);
 }
 

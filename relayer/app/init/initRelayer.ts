@@ -25,7 +25,9 @@ export async function initRelayer(
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const staking = contracts.NodeStaking?.address as string;
     const price = await access.view(NODE_STAKING, staking, "CORE_PRICE", [], signal);
-    const [owner, signer, sender] = [await keyOf("owner"), await keyOf("signer"), await keyOf("sender")];
+    const owner = await keyOf("owner");
+    const signer = await keyOf("signer");
+    const sender = await keyOf("sender");
     const register = [
       `KEYSTORE=${shown(owner.keystore)}`,
       ...(owner.passwordFile === undefined ? [] : [`KEYSTORE_PASSWORD_FILE=${shown(owner.passwordFile)}`]),
@@ -35,8 +37,12 @@ export async function initRelayer(
     const pledge = price + access.config.maxGasPrice * REGISTRATION_GAS;
     return {
       settings: {
-        ...{ operator: "operator", send: true, roles: { attestor: true, deliverer: true } },
-        ...{ signer: signer.source, sender: sender.source, store: { sqlite: "data/relayer.sqlite" } },
+        operator: "operator",
+        send: true,
+        roles: { attestor: true, deliverer: true },
+        signer: signer.source,
+        sender: sender.source,
+        store: { sqlite: "data/relayer.sqlite" },
         // Only a reverse proxy on this machine can reach that address. Without trusting it, all peers and strangers
         // would share one rate limit.
         api: { host: "127.0.0.1", port, publicUrl, proxies: ["127.0.0.1"] },
@@ -53,6 +59,7 @@ export async function initRelayer(
       ],
     };
   };
-  const [example, enrols] = ["relayer/config.example.yaml", { key: "owner", as: "GENESIS_OPERATORS" }];
+  const example = "relayer/config.example.yaml";
+  const enrols = { key: "owner", as: "GENESIS_OPERATORS" };
   return initialize({ name: "relayer", example, enrols, prepare }, options, signal);
 }

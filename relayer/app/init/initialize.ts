@@ -67,13 +67,15 @@ export async function initialize(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
-  if (existsSync(config))
+  if (existsSync(config)) {
     throw configError([
       `--config: ${config} already exists. Run \`${name} doctor\` to check it, or choose another path.`,
     ]);
+  }
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
-  const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];
+  const keys = join(folder, "keys");
+  const values = `deploy/networks/${network}.yaml`;
   if (options.deployment === undefined && !existsSync(deployment) && existsSync(values)) {
     const { address } = await keyOf(enrols.key);
     await enrol(values, enrols.as, address);
@@ -91,8 +93,10 @@ export async function initialize(
     ]);
   }
   const chainWith = (trustedBlock: string) => ({
-    ...{ name: "bsc", deployment: relative(folder, deployment) },
-    ...{ rpcUrls: rpc, votes: { trustedBlock } },
+    name: "bsc",
+    deployment: relative(folder, deployment),
+    rpcUrls: rpc,
+    votes: { trustedBlock },
   });
   const draft = { operator: name, chains: [chainWith(`0x${"0".repeat(64)}`)] };
   const chain = parseConfig(stringify(draft), folder).chains[0] as ChainConfig;
@@ -132,8 +136,9 @@ export async function initialize(
 async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
   const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
     const failed = findings.filter(({ ok }) => !ok);
-    if (failed.length > 0)
+    if (failed.length > 0) {
       throw configError(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}. ${remedy}`));
+    }
   };
   const chainIds = await Promise.all(chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)));
   demand(chainIds, "--rpc", `Use a working RPC URL for chain ${chain.chainId}, or another deployment file.`);

@@ -63,8 +63,9 @@ export async function describeMessage(
   const header = await store.blocks.headerOfMessage(lane, seq);
   if (header === undefined) return [...lines, "status      no header yet"];
   lines.push(`header      block ${header.header.sourceBlock}, epoch ${header.header.epoch}, digest ${header.digest}`);
-  for (const signer of (await store.attestations.signaturesOf(lane, header.digest)).keys())
+  for (const signer of (await store.attestations.signaturesOf(lane, header.digest)).keys()) {
     lines.push(`  signed by ${signer}`);
+  }
   for (const delivery of await store.deliveries.ofMessage(lane, seq)) {
     lines.push(`own delivery ${delivery.status}, transaction ${delivery.transactionHash ?? "none"}`);
   }

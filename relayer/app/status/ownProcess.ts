@@ -46,7 +46,9 @@ export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal):
       const progress = followed.ok ? progressResponseSchema.parse(await followed.json()) : undefined;
       const role = config.roles.sequencer ? await get(ROLE_STATUS_PATH) : undefined;
       return {
-        ...{ kind: "responding", ready, reasons },
+        kind: "responding",
+        ready,
+        reasons,
         ...(role?.ok === true && { sequencer: (await role.json()) as RoleStatus }),
         progress: progress && { ...progress, invalidBatch: progress.invalidBatch },
       };

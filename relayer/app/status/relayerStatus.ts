@@ -47,9 +47,9 @@ export async function describeStatus(
   const status: Status = { config, store, accounts, access, signal, lines: [], needs: [] };
   const { lines, needs } = status;
   const process = await askOwnProcess(config, signal);
-  if (process.kind === "unavailable")
+  if (process.kind === "unavailable") {
     needs.push("the relayer is not responding. Start it, or check its log for overload if it is already running.");
-  else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
+  } else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
   needs.push(...fallbackWarnings(config.chains, await ownMetrics(config, signal)));
   for (const lane of config.lanes) {
     await describeLane(status, lane);

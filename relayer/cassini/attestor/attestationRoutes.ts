@@ -53,8 +53,9 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
 
   const laneOf = (source: bigint, target: bigint): LaneEnds => {
     const lane = lanes.find((each) => each.sourceChainId === source && each.targetChainId === target);
-    if (lane === undefined)
+    if (lane === undefined) {
       throw notFound("UNKNOWN_LANE", `This relayer does not serve a lane from ${source} to ${target}.`);
+    }
     return lane;
   };
 

@@ -79,10 +79,11 @@ export class Collector {
       this.deps.onCollected();
     }
     if (!moved) throw new Error("The peer's response contains none of the requested attestations.");
-    if (signatures === 0)
+    if (signatures === 0) {
       throw new Error(
         "Either the peer is signing invalid lane headers, or this relayer is far behind the source chain.",
       );
+    }
   }
 
   /**
@@ -159,7 +160,8 @@ export class Collector {
  * database.
  */
 function* consistentParts(attestations: readonly Attestation[]): Generator<readonly Attestation[]> {
-  const [part, contents] = [[] as Attestation[], new Map<string, string>()];
+  const part = [] as Attestation[];
+  const contents = new Map<string, string>();
   for (const attestation of attestations) {
     for (const { kind, position, content } of headerPositions(attestation.header, attestation.target)) {
       const key = `${attestation.signer} ${kind} ${position}`;

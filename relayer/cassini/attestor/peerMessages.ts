@@ -14,7 +14,8 @@ export const WAIT_LIMIT_MS = 25_000;
 /** The maximum number of signers in a signer set. */
 const SIGNERS_LIMIT = 64;
 
-const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
+const bytes32 = lowercaseHex(32);
+const signature = lowercaseHex(64);
 
 const target = z.object({ chainId: uint64, gateway: address });
 

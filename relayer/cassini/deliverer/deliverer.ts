@@ -107,8 +107,9 @@ export class Deliverer {
       // Headers that the target has processed are not read again.
       this.settledBlock = (await store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
       this.sweptAt = at;
-      for (const [epoch, until] of this.rejectedEpochs)
+      for (const [epoch, until] of this.rejectedEpochs) {
         if (until <= clock.monotonic()) this.rejectedEpochs.delete(epoch);
+      }
     }
     if (view.paused) {
       this.isIdle = true;
@@ -198,16 +199,18 @@ export class Deliverer {
   private async accBefore(view: TargetView): Promise<string> {
     if (view.inSeq === 0n) return messageSeed(this.lane);
     const [message] = await this.deps.store.blocks.messages(this.lane, view.inSeq, view.inSeq);
-    if (message === undefined)
+    if (message === undefined) {
       throw new Error(
         `Message ${view.inSeq} was executed on the target chain but is missing from the relayer's database.`,
       );
+    }
     return message.acc;
   }
 
   private async backlog(view: TargetView, proven: ProvenHeader): Promise<Backlog> {
     const { blocks } = this.deps.store;
-    const [from, { toSeq, ackSeq }] = [view.inSeq + 1n, proven.header];
+    const from = view.inSeq + 1n;
+    const { toSeq, ackSeq } = proven.header;
     const upTo = view.inSeq + BigInt(this.deps.options.limits.maxMessages);
     return {
       proven,

@@ -168,7 +168,8 @@ const sizeOfResult = ({ first, last }: ResultRecord): Size => ({
 });
 
 function gasOf({ bytes, gas }: Size): bigint {
-  const [needed, floor] = [gas + GAS_PER_BYTE * BigInt(bytes), FLOOR_GAS + FLOOR_GAS_PER_BYTE * BigInt(bytes)];
+  const needed = gas + GAS_PER_BYTE * BigInt(bytes);
+  const floor = FLOOR_GAS + FLOOR_GAS_PER_BYTE * BigInt(bytes);
   return needed > floor ? needed : floor;
 }
 
@@ -222,7 +223,8 @@ function fill(
  */
 export function batchesOf(backlog: Backlog, limits: DeliveryLimits, conditions = USUAL_CONDITIONS): readonly Batch[] {
   const { maxMessages, maxResults } = limits;
-  const [message, result] = [backlog.messages[0], backlog.results[0]];
+  const message = backlog.messages[0];
+  const result = backlog.results[0];
   const alone = [
     [maxMessages, 0],
     [0, maxResults],

@@ -112,8 +112,9 @@ export class EpochPublisher {
       { chainId, key, to: registry, data, gasLimit: gasLimitFor(gas) },
       signal,
     );
-    if (outcome.succeeded)
+    if (outcome.succeeded) {
       emit({ kind: "active_set_entered", target: this.authority, operator, transactionHash: outcome.hash });
+    }
   }
 
   private async publish(latest: bigint, signal: AbortSignal): Promise<void> {

@@ -226,8 +226,9 @@ export class RotationRelay {
   private async isClosed(at: string, signal: AbortSignal): Promise<boolean> {
     if (this.closed?.at !== at) return false;
     const { until, opens } = this.closed;
-    if (this.deps.clock.monotonic() < until && (await this.deps.reader.finalized(signal)).timestamp < opens)
+    if (this.deps.clock.monotonic() < until && (await this.deps.reader.finalized(signal)).timestamp < opens) {
       return true;
+    }
     this.closed = this.since = undefined;
     return false;
   }

@@ -26,8 +26,9 @@ export class StoreScanner {
       const { header, target, signature } = statement;
       // A header about a remote chain can only be disproved by another signature, which may arrive at any time.
       if ((await storedConflicts(deps, statement)).length > 0) await intake.add(statement, "peer", signal);
-      else if (lane.sourceChainId === deps.home?.chainId)
+      else if (lane.sourceChainId === deps.home?.chainId) {
         await intake.offer({ content: { header, target }, signatures: [signature] }, "peer", signal);
+      }
     }
     this.offset = page.length < PAGE ? 0 : this.offset + PAGE;
   }

@@ -169,8 +169,9 @@ export class Certifier {
       );
       if (typeof sent === "string" || !sent.outcome.succeeded) return;
       this.certifiedTo = batch.number;
-      if (!sent.known)
+      if (!sent.known) {
         emit({ kind: "certified", number: batch.number, batchHash: hash, transactionHash: sent.outcome.hash });
+      }
       return;
     }
   }

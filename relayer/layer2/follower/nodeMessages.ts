@@ -12,7 +12,8 @@ export const NODE_PAGE = 256;
 /** The maximum size of an L1 queue entry, in bytes. */
 export const MAX_ENTRY_BYTES = 1_024;
 
-const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
+const bytes32 = lowercaseHex(32);
+const signature = lowercaseHex(64);
 const hex = z
   .string()
   .max(2 + 2 * MAX_ENTRY_BYTES)

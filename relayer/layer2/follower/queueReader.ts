@@ -152,7 +152,8 @@ export class QueueReader {
     blocks: readonly bigint[],
     signal: AbortSignal,
   ): Promise<Uint8Array | undefined> {
-    const [first, last] = [blocks[0], blocks.at(-1)];
+    const first = blocks[0];
+    const last = blocks.at(-1);
     if (first === undefined || last === undefined) return undefined;
     const topics = [L1_QUEUE_ENTRY_ADDED, wordToHex(number)];
     for (let attempt = 1; attempt <= LOG_ATTEMPTS; attempt++) {
@@ -202,7 +203,8 @@ export class QueueReader {
   /** Returns the numbers of the blocks whose timestamp equals `second`, using a binary search up to block `last`. */
   private async blocksOf(second: bigint, last: VerifiedBlock, signal: AbortSignal): Promise<readonly bigint[]> {
     const { reader, startBlock } = this.deps;
-    let [low, high] = [startBlock, last.number];
+    let low = startBlock;
+    let high = last.number;
     while (low < high) {
       const middle = (low + high) / 2n;
       if ((await reader.timestampOf(middle, signal)) < second) low = middle + 1n;

@@ -18,7 +18,8 @@ type Queueing = (typeof QUEUEING)[number]["name"];
 type Arguments = readonly (string | bigint)[];
 
 /** The number of hex digits in a function selector and in an ABI word. */
-const [SELECTOR, WORD] = [8, 64];
+const SELECTOR = 8;
+const WORD = 64;
 /** The maximum size of a forced transaction, in bytes. Equal to `L1Queue.MAX_FORCED_BYTES`. */
 const MAX_FORCED_BYTES = 512;
 /** ABI offset of the bytes argument of `force`. */

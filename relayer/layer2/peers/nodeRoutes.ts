@@ -31,8 +31,9 @@ export interface NodeRoutesDeps {
 export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, progress }: NodeRoutesDeps): void {
   app.get("/rollup/progress", async () => {
     const found = await progress?.();
-    if (found === undefined)
+    if (found === undefined) {
       throw notFound("NOT_FOLLOWED", "This node does not follow the rollup, or has not started following it yet.");
+    }
     return toJson(found);
   });
 

@@ -58,7 +58,8 @@ export class RoleMonitor {
 
   private update(report: RoleReport): void {
     const { log, metrics, clock } = this.deps;
-    const [before, { role, term, isReady, lagSeconds }] = [this.status, report];
+    const before = this.status;
+    const { role, term, isReady, lagSeconds } = report;
     [this.status, this.reportedAt] = [{ ...before, ...report }, clock.monotonic()];
     metrics.l2Leader.set(Number(role === "leader"));
     metrics.l2Term.set(term);

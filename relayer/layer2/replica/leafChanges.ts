@@ -83,8 +83,10 @@ export function changedLeaves(changes: Uint8Array, side: "before" | "after", pre
   let index = 0;
   while (at < changes.length) {
     index += read();
-    const [start, end] = [read(), read()];
-    const [before, after] = [rest(), rest()];
+    const start = read();
+    const end = read();
+    const before = rest();
+    const after = rest();
     const [from, to] = side === "after" ? [before, after] : [after, before];
     const value = present(index) ?? EMPTY;
     if (Buffer.compare(value.subarray(start, value.length - end), from) !== 0) {

@@ -272,8 +272,9 @@ function requireState(database: LibsqlDatabase.Database, path: string, { chainId
   migrateSync(database, { ...SCHEMA, title: `The layer 2 state in ${path}` });
   const found = database.prepare("select * from state").get() as StateRow | undefined;
   if (found === undefined) database.prepare("insert into state values (?, ?, 0)").run(chainId.toString(), rollup);
-  else if (found.chain !== chainId.toString() || found.rollup !== rollup)
+  else if (found.chain !== chainId.toString() || found.rollup !== rollup) {
     throw belongsTo(`the rollup ${found.rollup} on chain ${found.chain}`);
+  }
 }
 
 const keyOf = (set: number, number: number): number => set * PAGES_IN_SET + number;

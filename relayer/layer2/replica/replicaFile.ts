@@ -126,8 +126,9 @@ export class ReplicaFile implements ReplicaStorage {
 function standAt(ledger: Ledger, { batch }: KnownBatch): void {
   const { nextLeaf, queue, work, root } = batch.state;
   ledger.revert({ leaves: new Map(), nextLeaf, queue, work });
-  if (Buffer.compare(ledger.state().root, root) !== 0)
+  if (Buffer.compare(ledger.state().root, root) !== 0) {
     throw damagedState(`batch ${batch.number} has an unexpected root`);
+  }
 }
 
 class FileJournal implements Journal {

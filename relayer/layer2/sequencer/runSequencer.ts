@@ -83,7 +83,11 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const poster = new Poster({ chainId, rollup, route: config.mode, reader, txManager, store, sidecars });
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
   const sequencer = new Sequencer(optionsOf(deps, domain), {
-    ...{ crypto, digests, rules, clock, emit },
+    crypto,
+    digests,
+    rules,
+    clock,
+    emit,
     logs: await logStoreOf(deps),
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,

@@ -13,7 +13,8 @@ import type { Layer2Thread } from "./layer2Thread";
 import { PublicQueue } from "./publicQueue";
 
 /** The rate limit of one seat, for its HTTP requests and WebSocket messages together. */
-const [SEAT_PER_SECOND, SEAT_BURST] = [20, 40];
+const SEAT_PER_SECOND = 20;
+const SEAT_BURST = 40;
 /** What a request costs its seat if the thread answers `WRONG_SEAT`. This keeps the tokens of past games cheap. */
 const WRONG_SEAT_COST = 2 * SEAT_BURST;
 /** The maximum number of WebSockets of one seat. */

@@ -25,7 +25,8 @@ export function forwardRequests(
   api: FastifyInstance,
   ask: (request: ForwardedRequest) => Promise<ForwardedResponse>,
 ): void {
-  const [clients, seats] = [new ClientCounter(CLIENT_CAPACITY), new ClientCounter(SEAT_CAPACITY)];
+  const clients = new ClientCounter(CLIENT_CAPACITY);
+  const seats = new ClientCounter(SEAT_CAPACITY);
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const sender = senderOf(request);
     const url = withoutToken(request.url);
@@ -33,8 +34,9 @@ export function forwardRequests(
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
     const bytes = body?.length ?? 0;
-    if (isSeat(sender.id) && bytes > MAX_SEAT_BYTES)
+    if (isSeat(sender.id) && bytes > MAX_SEAT_BYTES) {
       throw new HttpError(413, "OVERSIZED", `A request with a seat token can have at most ${MAX_SEAT_BYTES} bytes.`);
+    }
     const contentType = request.headers["content-type"];
     const seatProof = request.headers[SEAT_PROOF_HEADER]?.toString();
     const done = countWaiting(isSeat(sender.id) ? seats : clients, sender, 1 + Math.floor(bytes / UNIT_BYTES));
@@ -71,8 +73,9 @@ function withoutToken(url: string): string {
  * @throws An `HttpError` if too many requests are waiting.
  */
 function countWaiting(waiting: ClientCounter, sender: Client, units: number): () => void {
-  if (waiting.total + units > MAX_WAITING)
+  if (waiting.total + units > MAX_WAITING) {
     throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
+  }
   const done = waiting.acquire(sender, units);
   if (done !== undefined) return done;
   throw new HttpError(429, "TOO_MANY_REQUESTS", "Too many of your requests are pending. Wait for their responses.");

@@ -38,14 +38,12 @@ export async function openRoles(
   const crypto = await createLedgerCrypto();
   const snapshots = snapshotFilesOf(config);
   const storage = new ReplicaFile({
-    ...{
-      directory,
-      rollup,
-      clock,
-      crypto,
-      checkpoints: ports.checkpoints,
-      cacheBytes: config.cacheMegabytes * 1_000_000,
-    },
+    directory,
+    rollup,
+    clock,
+    crypto,
+    checkpoints: ports.checkpoints,
+    cacheBytes: config.cacheMegabytes * 1_000_000,
     // The final state is needed for a sequencer's withdrawal proofs and for snapshots.
     provesFinal: roles.sequencer || snapshots !== undefined,
   });
@@ -55,8 +53,19 @@ export async function openRoles(
   const followerWorkers = new SignatureWorkers(1);
   const { ofSequencer, ofFollower } = sharedRecovery(workers, followerWorkers, new KnownSigners(crypto));
   const runner = new RollupRunner({
-    ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto, directory },
-    ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
+    rollup,
+    gateway: chain.gateway,
+    startBlock,
+    pollMs,
+    clock,
+    crypto,
+    directory,
+    reader,
+    store,
+    storage,
+    blobProver,
+    recovery: ofFollower,
+    emit: ports.emitRollup,
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
     peersListed: (until) => peers.listed(until),
     ...(snapshots && { snapshots }),
@@ -75,7 +84,8 @@ export async function openRoles(
   const closing = new AbortController();
   let parts: readonly Promise<void>[] = [];
   return {
-    ...{ runner, sequencer },
+    runner,
+    sequencer,
     run: async (stop) => {
       const until = AbortSignal.any([stop, closing.signal]);
       parts = [runner.run(until), ...(sequencer ? [sequencer.work(until)] : [])];

@@ -33,7 +33,9 @@ export class AttestationRepository {
    * @throws `SIGNING_CONFLICT` if this key has already signed different content for one of those positions.
    */
   async sign(lane: LaneEnds, header: Header, signer: AttestationSigner, signal?: AbortSignal): Promise<Attestation> {
-    const [target, id, by] = [laneTarget(lane), laneId(lane), signer.address.toLowerCase()];
+    const target = laneTarget(lane);
+    const id = laneId(lane);
+    const by = signer.address.toLowerCase();
     const row = headerRow(lane, id, header, true);
     const keepHeader = async (tx: Transaction<Schema>): Promise<void> => {
       await tx

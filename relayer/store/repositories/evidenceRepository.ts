@@ -72,7 +72,9 @@ export class EvidenceRepository {
    * @returns False if there is no room because none has been checked yet. Offer the statement again later.
    */
   async addCandidate(statement: Statement, origin: Origin): Promise<boolean> {
-    const [signer, kind, digest] = [statement.signer.toLowerCase(), kindOf(statement), digestOf(statement)];
+    const signer = statement.signer.toLowerCase();
+    const kind = kindOf(statement);
+    const digest = digestOf(statement);
     return atomically(this.db, async (tx) => {
       const stored = await tx
         .selectFrom("evidence_candidates")

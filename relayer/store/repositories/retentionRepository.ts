@@ -161,7 +161,8 @@ async function pruneAccount(
   { number, timestamp: time }: Pick<VerifiedBlock, "number" | "timestamp">,
 ): Promise<boolean> {
   await lockAccount(tx, account);
-  const [series, owner] = [nonceSeries(account), { chain_id: account.chainId, sender: senderOf(account) }];
+  const series = nonceSeries(account);
+  const owner = { chain_id: account.chainId, sender: senderOf(account) };
   const rows = tx.selectFrom("transactions").where((row) => row.and(owner));
   const mined = rows.select("nonce").where("status", "=", "mined").where("mined_block", "<=", number);
   const final = await mined.orderBy("nonce", "desc").limit(1).executeTakeFirst();

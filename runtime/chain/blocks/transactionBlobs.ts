@@ -32,7 +32,8 @@ function sidecarOf(response: unknown): readonly ServedBlob[] {
   // Ignore cell proofs (EIP-7594). There are many per blob, and they cannot be used as blob proofs.
   if (proofs.length !== blobs.length) return blobs.map((blob) => ({ blob }));
   return blobs.map((blob, i) => {
-    const [commitment, proof] = [commitments[i], proofs[i]];
+    const commitment = commitments[i];
+    const proof = proofs[i];
     return commitment === undefined || proof === undefined ? { blob } : { blob, commitment, proof };
   });
 }

@@ -152,8 +152,9 @@ export class EndpointPool {
   readonly hedgeMs: number;
 
   constructor(options: EndpointPoolOptions) {
-    if (options.endpoints.length === 0)
+    if (options.endpoints.length === 0) {
       throw new RelayerError("CONFIG_INVALID", "Each chain needs at least one RPC endpoint.");
+    }
     this.hedgeMs = options.hedgeMs ?? 500;
     this.observe = options.observe ?? (() => undefined);
     this.endpoints = options.endpoints.map((given, index) => {

@@ -143,8 +143,9 @@ export class RpcClient {
       throw error;
     }
     if (status !== 200) throw this.unavailable(method, said(), status);
-    if (!("result" in reply))
+    if (!("result" in reply)) {
       throw this.unavailable(method, `the response has no result: ${this.redactor.first(text)}`);
+    }
     return reply.result;
   }
 

@@ -16,8 +16,9 @@ export async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal
   if (response === null) throw new Error(`the endpoint does not have block ${at}`);
   const header = fields(response, "block header");
   // Votes prove that a header is final, but not that it is the requested one.
-  if (at !== "latest" && quantity(header.number, "block number") !== at)
+  if (at !== "latest" && quantity(header.number, "block number") !== at) {
     throw new Error(`the endpoint returned another block instead of block ${at}`);
+  }
   return header;
 }
 

@@ -52,8 +52,9 @@ export class LogLimits {
     if (++this.successes % SUCCESSES_TO_WIDEN !== 0) return;
     const reduced = DIMENSIONS.filter((each) => this.current[each] < this.max[each]);
     const next = (this.widened = reduced[this.turn++ % reduced.length]);
-    if (next !== undefined)
+    if (next !== undefined) {
       this.current = { ...this.current, [next]: Math.min(2 * this.current[next], this.max[next]) };
+    }
   }
 }
 

@@ -133,7 +133,9 @@ export class LogPager {
   }
 
   private async complete(draft: Draft, signal: AbortSignal): Promise<void> {
-    let [responses, waits, repeats] = [0, 0, 0];
+    let responses = 0;
+    let waits = 0;
+    let repeats = 0;
     for (let part = draft.parts[0]; part !== undefined; part = draft.parts[0]) {
       const size = sizeOf(part, Number(draft.range.to - draft.range.from) + 1);
       const used = draft.logs.reduce((sum, { data }) => sum + LOG_BYTES + data.length, 0);
@@ -154,8 +156,9 @@ export class LogPager {
         // Starting over would hit the same rate limit every time, so a page that is partly read waits.
         if (kind === "rate limit" && responses > 0 && waits++ < MAX_WAITS) await delay(WAIT_MS, undefined, { signal });
         else if (kind === "rate limit" || kind === "failed") throw error;
-        else if (kind === "rejected" && repeats < MAX_REPEATS && this.limits.hasAccepted(size))
+        else if (kind === "rejected" && repeats < MAX_REPEATS && this.limits.hasAccepted(size)) {
           await delay(this.pauseMs * repeats++, undefined, { signal });
+        }
         // A node prunes its oldest blocks, so fewer blocks help only if the page ends at the newest one.
         else if (kind === "pruned" && draft.order === "oldest first") throw error;
         else if (!this.shrink(draft, size, kind)) {

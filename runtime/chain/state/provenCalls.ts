@@ -71,7 +71,8 @@ class ProvenState extends SimpleStateManager {
   }
 
   override async getStorage(address: Address, key: Uint8Array): Promise<Uint8Array> {
-    const [name, slot] = [address.toString(), bytesToHex(key)];
+    const name = address.toString();
+    const slot = bytesToHex(key);
     this.slotsOf(name).add(slot);
     return getBytes(toBeHex(await this.value(name, slot), WORD_BYTES));
   }

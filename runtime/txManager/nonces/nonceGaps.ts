@@ -109,8 +109,9 @@ export class NonceGaps {
     const due = far.filter(({ row: { key } }) => now - (this.far.get(key) ?? now) >= limits.stuckMs);
     if (due.length === 0) return;
     const known = (await store.findByNonce(this.account, next)).filter((row) => row.nonce === next);
-    if (known.some(({ status, attempts }) => status === "mined" || attempts.some(({ kind }) => kind === "noop")))
+    if (known.some(({ status, attempts }) => status === "mined" || attempts.some(({ kind }) => kind === "noop"))) {
       return;
+    }
     for (const transaction of due) {
       const { key, nonce: from } = transaction.row;
       const row = await store.reassign(transaction.row, from, next);

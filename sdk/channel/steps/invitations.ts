@@ -159,8 +159,9 @@ export class Invitations {
   private async confirm(): Promise<void> {
     const { consent, me, state } = this.participant;
     if (me === FIRST) await this.beginIfAccepted();
-    else if (consent.terms !== null)
+    else if (consent.terms !== null) {
       await this.messenger.sendSigned(FIRST, { type: "accept", version: state.version, ...consent.terms });
+    }
   }
 
   private async callOff(terms: RoundTerms): Promise<boolean> {

@@ -126,8 +126,9 @@ export class Proposals {
     if (proposed.version !== state.version) return "OLD_VERSION";
     if (proposed.stake !== state.stake) return "WRONG_STAKE";
     const isSameBalance = (balance: bigint, index: number): boolean => balance === proposed.balances[index];
-    if (proposed.balances.length !== this.participant.count || !state.balances.every(isSameBalance))
+    if (proposed.balances.length !== this.participant.count || !state.balances.every(isSameBalance)) {
       return "WRONG_BALANCES";
+    }
     return proposed.gameState === state.gameState ? undefined : "WRONG_GAME_STATE";
   }
 }

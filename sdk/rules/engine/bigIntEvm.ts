@@ -158,7 +158,8 @@ class Call {
   memoryPart(offset: bigint, size: bigint): Uint8Array {
     if (size === 0n) return NOTHING;
     if (offset + size > TOO_MUCH_MEMORY) throw new Failure();
-    const [from, to] = [Number(offset), Number(offset + size)];
+    const from = Number(offset);
+    const to = Number(offset + size);
     const words = Math.max(this.memoryWords, wordsOf(to));
     this.pay(memoryGas(words) - memoryGas(this.memoryWords));
     this.memoryWords = words;
@@ -172,14 +173,18 @@ class Call {
 
   /** Copies bytes of `source` to memory; the three operands are on the stack. */
   copy(source: Uint8Array): void {
-    const [to, from, size] = [this.pop(), this.pop(), this.pop()];
+    const to = this.pop();
+    const from = this.pop();
+    const size = this.pop();
     const part = this.memoryPart(to, size);
     this.pay(3 * wordsOf(part.length));
     part.set(padded(source, from, part.length));
   }
 
   copyWithinMemory(): void {
-    const [to, from, size] = [this.pop(), this.pop(), this.pop()];
+    const to = this.pop();
+    const from = this.pop();
+    const size = this.pop();
     // Expand memory for both ranges first, because an expansion can reallocate it and invalidate earlier views.
     this.memoryPart(to > from ? to : from, size);
     this.pay(3 * wordsOf(Number(size)));
@@ -239,7 +244,8 @@ const ACTIONS: Readonly<Record<string, readonly [gas: number, execute: (call: Ca
   EXP: [
     10,
     (call) => {
-      const [base, exponent] = [call.pop(), call.pop()];
+      const base = call.pop();
+      const exponent = call.pop();
       call.pay(exponent === 0n ? 0 : 50 * Math.ceil(exponent.toString(16).length / 2));
       call.push(power(base, exponent));
     },
@@ -266,7 +272,8 @@ const ACTIONS: Readonly<Record<string, readonly [gas: number, execute: (call: Ca
   JUMPI: [
     10,
     (call) => {
-      const [target, condition] = [call.pop(), call.pop()];
+      const target = call.pop();
+      const condition = call.pop();
       if (condition !== 0n) call.jump(target);
     },
   ],

@@ -6,7 +6,9 @@ const ROUNDS = 5;
 const TRACK = 100;
 const add = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag) =>
   document.body.appendChild(document.createElement(tag));
-const [status, canvas, button] = [add("p"), add("canvas"), add("button")];
+const status = add("p");
+const canvas = add("canvas");
+const button = add("button");
 const pen = canvas.getContext("2d")!;
 canvas.style.width = "100%";
 button.textContent = "Stop";

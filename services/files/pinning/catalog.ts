@@ -90,8 +90,9 @@ export class Catalog {
     for (const account of this.pledges.keys()) if (!this.listings.has(account)) this.pledges.delete(account);
     const isDue = (account: string): boolean => began - (this.pledges.get(account)?.at ?? -Infinity) >= PLEDGE_MS;
     // If the chain is unavailable, the cached stakes remain and the next call continues from here.
-    for (const account of [...this.listings.keys()].filter(isDue))
+    for (const account of [...this.listings.keys()].filter(isDue)) {
       if (signal.aborted || (await this.confirmPledge(account).catch(() => undefined)) === undefined) return;
+    }
   }
 
   async save(): Promise<void> {
@@ -106,7 +107,8 @@ export class Catalog {
    * burned.
    */
   async confirmParcel(x: number, y: number): Promise<GridParcel | undefined> {
-    const [scene, place] = [await this.ports.chain.sceneAt(x, y), placeOf({ x, y })];
+    const scene = await this.ports.chain.sceneAt(x, y);
+    const place = placeOf({ x, y });
     const known = this.parcels.get(place);
     if (known?.isBlocked) return known;
     if (scene === undefined || (known?.id && known.holder === undefined)) return undefined;
@@ -146,7 +148,8 @@ export class Catalog {
   }
 
   private async confirmPledge(account: string): Promise<bigint> {
-    const [wei, before] = [await this.ports.chain.pledgeOf(account), this.pledges.get(account)?.wei];
+    const wei = await this.ports.chain.pledgeOf(account);
+    const before = this.pledges.get(account)?.wei;
     this.pledges.set(account, { wei, at: this.clock.monotonic() });
     if (wei !== before) this.changed();
     return wei;
@@ -178,7 +181,9 @@ export class Catalog {
   private text(): string {
     return JSON.stringify({
       version: VERSION,
-      ...{ parcels: [...this.parcels.values()], creations: [...this.creations.values()], blocked: this.blocked },
+      parcels: [...this.parcels.values()],
+      creations: [...this.creations.values()],
+      blocked: this.blocked,
       listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
       pledges: [...this.pledges].map(([account, { wei }]) => [account, `${wei}`] as const),
     } satisfies State);

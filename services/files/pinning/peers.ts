@@ -67,7 +67,9 @@ export class Peers {
    * missing and the time until the next attempt.
    */
   async exchange(signal: AbortSignal): Promise<{ readonly missing: number; readonly waitMs: number }> {
-    const [began, before, attempts] = [this.clock.monotonic(), this.attempts, new Map<string, Attempt>()];
+    const began = this.clock.monotonic();
+    const before = this.attempts;
+    const attempts = new Map<string, Attempt>();
     /** Runs a step, unless it already ran in this round or its retry delay has not elapsed. */
     const attempt = async (key: string, step: () => Promise<boolean>): Promise<boolean> => {
       signal.throwIfAborted();
@@ -91,9 +93,11 @@ export class Peers {
       }
     }
     const { present, missing } = await this.space.plan();
-    for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
-      for (const peer of this.order)
+    for (const want of present.filter(({ priority }) => priority === PRIORITY.own)) {
+      for (const peer of this.order) {
         await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
+      }
+    }
     // Clear the delay, so that a copied file is fetched again immediately if it goes missing.
     for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;

@@ -20,7 +20,8 @@ const READ_MS = 8_000;
 const GRID_MS = 3_000;
 const MAX_RESPONSE_BYTES = 1_000_000;
 /** Rows per page, and maximum number of pages per list. Together they are enough to list every parcel. */
-export const [PAGE_ROWS, MAX_PAGES] = [100, 1_000];
+export const PAGE_ROWS = 100;
+export const MAX_PAGES = 1_000;
 /** Maximum number of seconds for which a page request is retried while the indexer rate-limits it. */
 const LIMITED_SECONDS = 10;
 
@@ -80,8 +81,14 @@ const id = z.string().regex(/^\d{1,78}$/);
 const coordinate = z.int().min(-EDGE).max(EDGE);
 const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 const parcel = z.object({
-  ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MAX_BYTES.json).optional() },
-  ...{ name: z.string().max(SCENE_LIMITS.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
+  x: coordinate,
+  y: coordinate,
+  id,
+  holder: account.optional(),
+  scene: file(MAX_BYTES.json).optional(),
+  name: z.string().max(SCENE_LIMITS.name).optional(),
+  isBlocked: z.boolean(),
+  isForSale: z.boolean(),
 });
 const creation = z
   .object({ id, creator: account, uri: z.string() })
@@ -126,7 +133,8 @@ export function indexerAt(origin: string, owner: string | undefined, maxPages = 
   const own: readonly Share[] = owner === undefined ? [] : [[owner, maxPages]];
   async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}, pages = maxPages) {
     const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });
-    const [found, query] = [[] as Row[], new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` })];
+    const found = [] as Row[];
+    const query = new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` });
     for (let count = 0; count < pages; count++) {
       const { rows, next } = page.parse(
         await jsonAt(`${origin}/api${path}?${query}`, READ_MS, signal, LIMITED_SECONDS),
@@ -139,8 +147,9 @@ export function indexerAt(origin: string, owner: string | undefined, maxPages = 
   }
   async function withShares<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, key: string, shares = own) {
     const parts = [await all(path, row, signal)];
-    if (parts[0]?.length === PAGE_ROWS * maxPages)
+    if (parts[0]?.length === PAGE_ROWS * maxPages) {
       for (const [account, pages] of shares) parts.push(await all(path, row, signal, { [key]: account }, pages));
+    }
     return parts.flat();
   }
   return {

@@ -128,7 +128,8 @@ export class Space {
    * the number of deleted blocks.
    */
   private async age(unwanted: readonly string[]): Promise<number> {
-    const [now, text] = [this.clock.now(), (await this.store.bucket.get(UNWANTED))?.toString() ?? ""];
+    const now = this.clock.now();
+    const text = (await this.store.bucket.get(UNWANTED))?.toString() ?? "";
     const before = new Map(text.split("\n").map((line) => line.split(" ") as [string, string]));
     const since = (cid: string): number => Number(before.get(cid)) || now;
     const ended = unwanted.filter((cid) => now - since(cid) >= GRACE_MS);
@@ -148,7 +149,8 @@ export class Space {
    * than `priority` are considered.
    */
   private async worse(priority: number, bytes: number, spared: { has(cid: string): boolean } = new Set()) {
-    const [plan, victims] = [await this.current(), [] as string[]];
+    const plan = await this.current();
+    const victims = [] as string[];
     let left = bytes;
     for (const cid of plan.victims) {
       if (left <= 0 || (plan.priorities.get(cid) ?? PRIORITY.unwanted) <= priority) break;
@@ -172,7 +174,9 @@ export class Space {
     await store.used();
     for (const { name } of await store.bucket.list("own")) this.own.add(name);
     const { wants, banned } = await this.named();
-    const [present, missing, priorities] = [[] as Want[], [] as Want[], new Map<string, number>()];
+    const present = [] as Want[];
+    const missing = [] as Want[];
+    const priorities = new Map<string, number>();
     const hold = (blocks: readonly string[], priority: number): void => {
       for (const cid of blocks) if (!priorities.has(cid)) priorities.set(cid, priority);
     };
@@ -192,10 +196,11 @@ export class Space {
     const lawful = new Set(present.map(({ cid }) => cid));
     bans.withhold(banned.filter((cid) => this.own.has(cid) && !lawful.has(cid)));
     const condemned: string[] = [];
-    for (const cid of [...banned, ...bans.files()])
+    for (const cid of [...banned, ...bans.files()]) {
       condemned.push(
         ...(await store.find(cid)).blocks.filter((block) => store.sizes.has(block) && !priorities.has(block)),
       );
+    }
     const priorityOf = (cid: string): number => priorities.get(cid) ?? PRIORITY.unwanted;
     const victims = [...store.sizes.keys()].sort((a, b) => priorityOf(b) - priorityOf(a));
     return { present, missing, priorities, victims, condemned };

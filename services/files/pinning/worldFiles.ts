@@ -49,10 +49,12 @@ export class WorldFiles {
   async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
     const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
     const { parcels, creations, listings } = this.catalog;
-    for (const parcel of parcels.values())
+    for (const parcel of parcels.values()) {
       (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
-    for (const creation of creations.values())
+    }
+    for (const creation of creations.values()) {
       (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
+    }
     for (const account of listings.keys()) wants.push(this.ofAccount(account));
     // Delete a scene after its models, because an interrupted deletion needs the scene to find them again.
     return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };
@@ -78,12 +80,13 @@ export class WorldFiles {
     }
     const listed = await this.catalog.confirmListing(namedBy.account, file.cid);
     const wants = listed ? this.ofAccount(namedBy.account) : [];
-    if (listed && !wants.some(({ cid }) => cid === file.cid))
+    if (listed && !wants.some(({ cid }) => cid === file.cid)) {
       throw new HttpError(
         403,
         "OVER_PLEDGE",
         "The account's storage quota of 1 MiB per staked COS is used up. Stake more COS, or unpin a file.",
       );
+    }
     return wantOf(wants, file, REMEDY.account);
   }
 
@@ -129,7 +132,8 @@ export class WorldFiles {
    * the fraction of the quota that is used up to and including each file.
    */
   private ofAccount(account: string): readonly Want[] {
-    const [space, isOwn] = [spaceFor(this.catalog.pledges.get(account)?.wei ?? 0n), this.isOwner(account)];
+    const space = spaceFor(this.catalog.pledges.get(account)?.wei ?? 0n);
+    const isOwn = this.isOwner(account);
     let bytes = 0;
     return [...(this.catalog.listings.get(account) ?? [])].flatMap(([cid, size]) => {
       bytes += spaceOf(size);

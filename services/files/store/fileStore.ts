@@ -54,7 +54,8 @@ export class FileStore {
    */
   async block(cid: string): Promise<Buffer | undefined> {
     // Check `known` before reading, because an upload may store the block during the read.
-    const [wasKnown, bytes] = [this.known.has(cid), await this.bucket.get(`blocks/${cid}`)];
+    const wasKnown = this.known.has(cid);
+    const bytes = await this.bucket.get(`blocks/${cid}`);
     if (wasKnown && bytes === undefined) this.note(cid, undefined);
     if (bytes === undefined || `0x${createHash("sha256").update(bytes).digest("hex")}` === digestOf(cid)) return bytes;
     await this.delete([cid]);

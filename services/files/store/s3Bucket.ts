@@ -25,7 +25,8 @@ const element = (xml: string, name: string): string | undefined =>
 
 /** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_UNAVAILABLE. */
 export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bucket {
-  const [client, base] = [new AwsClient({ ...credentials, service: "s3", retries: RETRIES }), url.replace(/\/+$/, "")];
+  const client = new AwsClient({ ...credentials, service: "s3", retries: RETRIES });
+  const base = url.replace(/\/+$/, "");
   /** Sends a signed request to the object store. Resolves to undefined if the object does not exist. */
   async function ask(method: string, path: string, body: Uint8Array | null = null) {
     try {
@@ -54,7 +55,8 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
   }
   return {
     async list(folder) {
-      const [found, query] = [[] as StoredObject[], new URLSearchParams({ "list-type": "2", prefix: `${folder}/` })];
+      const found = [] as StoredObject[];
+      const query = new URLSearchParams({ "list-type": "2", prefix: `${folder}/` });
       for (let page = 0; page < MAX_PAGES; page++) {
         const xml = `${(await ask("GET", `?${query}`))?.bytes}`;
         for (const entry of xml.split("<Contents>").slice(1)) {

@@ -36,8 +36,9 @@ export class SharedBlocks {
    * @throws UNKNOWN if a leaf block is no longer stored.
    */
   async *read(leaves: readonly FileId[], from: number, to: number): AsyncGenerator<Buffer> {
-    for (const { cid, size, at } of leavesIn(leaves, from, to))
+    for (const { cid, size, at } of leavesIn(leaves, from, to)) {
       yield* this.chunks(cid, Math.max(0, from - at), Math.min(size, to - at));
+    }
   }
 
   private async *chunks(cid: string, from: number, to: number): AsyncGenerator<Buffer> {
@@ -46,8 +47,9 @@ export class SharedBlocks {
       const block = await bytes;
       if (block === undefined) throw missing(cid);
       // Each chunk is a copy, because a view that waits in a socket's queue would keep the whole block in memory.
-      for (let at = from; at < to; at += CHUNK_BYTES)
+      for (let at = from; at < to; at += CHUNK_BYTES) {
         yield Buffer.from(block.subarray(at, Math.min(to, at + CHUNK_BYTES)));
+      }
     } finally {
       release();
     }

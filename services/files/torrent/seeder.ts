@@ -10,13 +10,15 @@ import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
 const CONNECTIONS = { all: 200, perIp: 4 } as const;
 const IDLE_TIMEOUT_MS = 60_000;
 /** Maximum number of bytes that a peer may request at once, and maximum size of an incoming message. */
-const [PART_BYTES, MESSAGE_BYTES] = [2 ** 14, 4_096];
+const PART_BYTES = 2 ** 14;
+const MESSAGE_BYTES = 4_096;
 const PROTOCOL = Buffer.from("\x13BitTorrent protocol");
 /** The reserved bytes of the handshake, with the bit for the extension protocol (BEP 10) set. */
 const EXTENSIONS = Buffer.from([0, 0, 0, 0, 0, 16, 0, 0]);
 const MESSAGE = { unchoke: 1, bitfield: 5, request: 6, piece: 7, extended: 20 } as const;
 /** Extension message IDs of the BEP 10 handshake and of BEP 9 metadata messages sent to this server. */
-const [HANDSHAKE, METADATA] = [0, 1];
+const HANDSHAKE = 0;
+const METADATA = 1;
 
 interface Seeding {
   readonly torrents: Torrents;
@@ -29,12 +31,14 @@ interface Seeding {
  * connection, downloads data or shares the addresses of other peers.
  */
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
-  const [id, clients] = [Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`), new Map<Socket, string>()];
+  const id = Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`);
+  const clients = new Map<Socket, string>();
   const server = createServer((socket) => {
     const client = anonymousClient(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
-    if ([...clients.values()].filter((each) => each === client.address).length >= CONNECTIONS.perIp)
+    if ([...clients.values()].filter((each) => each === client.address).length >= CONNECTIONS.perIp) {
       return socket.destroy();
+    }
     clients.set(socket, client.address);
     // Errors are expected here, because a disconnect or a malformed message ends `serve` by throwing.
     return serve(socket, client, id, seeding)
@@ -94,14 +98,17 @@ async function serve(
     bencode({ m: { ut_metadata: METADATA }, metadata_size: info.length }),
   );
   await send(MESSAGE.unchoke);
-  let [metadata, leafAt, leaf] = [0, -1, undefined as Buffer | undefined];
+  let metadata = 0;
+  let leafAt = -1;
+  let leaf = undefined as Buffer | undefined;
   for (;;) {
     while (!socket.destroyed && !allowance.allows(client, 0.01)) await delay(250);
     const length = (await read(4)).readUInt32BE();
     if (length > MESSAGE_BYTES || socket.destroyed) return;
     const message = await read(length);
     if (message[0] === MESSAGE.request) {
-      const [from, size] = [message.readUInt32BE(1) * PIECE_BYTES + message.readUInt32BE(5), message.readUInt32BE(9)];
+      const from = message.readUInt32BE(1) * PIECE_BYTES + message.readUInt32BE(5);
+      const size = message.readUInt32BE(9);
       if (Math.floor(from / BLOCK_BYTES) !== leafAt) {
         leafAt = Math.floor(from / BLOCK_BYTES);
         const { cid } = (await torrents.of(torrent.cid))?.leaves[leafAt] ?? {};

@@ -78,8 +78,9 @@ export class Torrents {
 
   private async compute(cid: string, leaves: readonly FileId[]): Promise<Torrent> {
     const pieces: Buffer[] = [];
-    for await (const leaf of this.store.read(leaves))
+    for await (const leaf of this.store.read(leaves)) {
       for (let at = 0; at < leaf.length; at += PIECE_BYTES) pieces.push(sha1(leaf.subarray(at, at + PIECE_BYTES)));
+    }
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const info = { length: size, name: cid, "piece length": PIECE_BYTES, pieces: Buffer.concat(pieces) };
     return { cid, size, leaves, info, hash: sha1(bencode(info)).toString("hex") };

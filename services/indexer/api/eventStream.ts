@@ -47,7 +47,8 @@ interface Listener {
 export function addEventStream(app: FastifyInstance, indexer: StreamDeps, allowance: Allowance, log: Log): void {
   const { store, config, clock } = indexer;
   const chains = [...config.chains.map(({ chainId }) => chainId), LAYER2];
-  const [listeners, streams] = [new Set<Listener>(), new FairCounter(MAX_STREAMS)];
+  const listeners = new Set<Listener>();
+  const streams = new FairCounter(MAX_STREAMS);
   app.get("/api/stream", { exposeHeadRoute: false }, async (request, reply) => {
     const given = request.headers["last-event-id"]?.toString().split(".");
     const keys =
@@ -113,8 +114,9 @@ async function send(
     };
     for (const [at, chain] of chains.entries()) {
       const after = keys[at] as string;
-      if (last.get(chain)?.after !== after)
+      if (last.get(chain)?.after !== after) {
         last.set(chain, { after, rows: await eventsAfter(store, chain, after, EVENTS_AT_ONCE) });
+      }
       const rows = last.get(chain)?.rows ?? [];
       isBehind ||= rows.length === EVENTS_AT_ONCE;
       let lines = "";

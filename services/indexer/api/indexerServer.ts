@@ -86,8 +86,9 @@ export function buildIndexerApi(indexer: IndexerSources, log: Log): FastifyInsta
     if (typeof body === "string") charge(clientOf(request), body);
   });
   const dispatcher = new RouteDispatcher(indexer, closingSignal(app), log);
-  for (const route of ROUTES)
+  for (const route of ROUTES) {
     app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
+  }
   app.options("/api/*", async (_request, reply) =>
     reply.header("access-control-allow-headers", "*, authorization").status(204).send(),
   );

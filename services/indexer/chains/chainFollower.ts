@@ -66,8 +66,9 @@ export class ChainFollower {
   /** Refreshes `seen`. The whole list is replaced, so messages that a reorg removed disappear from it. */
   async pollSeen(signal: AbortSignal): Promise<void> {
     const cursor = await this.deps.store.entity("cursor", this.chain.config.chainId);
-    if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal)))
+    if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal))) {
       return void (this.seen = []);
+    }
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
     const from = BigInt(cursor.block);
     try {
@@ -132,8 +133,9 @@ export class ChainFollower {
       gateways: this.deps.gateways,
       now: this.now(),
     };
-    for (const log of logs)
+    for (const log of logs) {
       this.handle(log, names.get(log.address) as string, times.get(log.blockNumber) as number, shared);
+    }
     return { block: Number(to), time: times.get(to) as number };
   }
 
@@ -159,9 +161,11 @@ export class ChainFollower {
       ...place,
     };
     const subjects = subjectsOf(contract, decoded);
-    const [text, number] = [(arg: string) => args[arg] as string, (arg: string) => Number(args[arg])];
-    for (const handlers of handlersOf(contract))
+    const text = (arg: string) => args[arg] as string;
+    const number = (arg: string) => Number(args[arg]);
+    for (const handlers of handlersOf(contract)) {
       dispatch(handlers, { place, data: log.data, subjects, text, number, ...event, ...shared });
+    }
     shared.changes.add(event, subjects);
   }
 

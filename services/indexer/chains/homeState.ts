@@ -101,8 +101,9 @@ async function readStakes(context: ReadContext, changes: Changes): Promise<numbe
   const rewards: Record<string, number> = {};
   for (const name of ["NodeStaking", "COSStaking", "Delegation"]) {
     const contract = chain.config.contracts[name];
-    if (contract !== undefined)
+    if (contract !== undefined) {
       rewards[name] = Number(await chain.views(DELEGATION, contract.address, block, signal)("emissionEnd"));
+    }
   }
   changes.set("rewards", ONLY, rewards);
   return countActive(validators);
@@ -138,8 +139,13 @@ async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {
       nodes("depositOf", operator).then(({ position }) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
-      ...{ operator, signer: signer.toLowerCase(), publicUrl, deposit: `${deposit}`, bond: `${bond}` },
-      ...{ commissionBps: Number(commissionBps), ...uptime },
+      operator,
+      signer: signer.toLowerCase(),
+      publicUrl,
+      deposit: `${deposit}`,
+      bond: `${bond}`,
+      commissionBps: Number(commissionBps),
+      ...uptime,
       status: Object.entries(OPERATOR_STATUS).find(([, value]) => value === status)?.[0] ?? "none",
     });
   }

@@ -61,7 +61,8 @@ function deliveryOf({ place, number, text }: Occurrence<"first" | "last" | "fail
 
 export const LANE_HANDLERS: Handlers<GatewayAbi> = {
   LaneAdded({ changes, chainId, emitter, gateways, number, text }) {
-    const [remote, targetGateway] = [number("chainId"), text("gateway")];
+    const remote = number("chainId");
+    const targetGateway = text("gateway");
     if ((gateways.get(remote) ?? targetGateway) !== targetGateway) {
       const message =
         `The lane from chain ${chainId} points to the gateway ${targetGateway}. ` +
@@ -140,7 +141,8 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
     changes.update("message", text("receiveId"), (known) => ({ ...known, retried: place }));
   },
   BatchDelivered(event) {
-    const [source, delivery] = [event.number("sourceChainId"), deliveryOf(event)];
+    const source = event.number("sourceChainId");
+    const delivery = deliveryOf(event);
     changeLane(event, source, ({ received, resAcc }) => {
       if (delivery.first !== received + 1) throw missing(event, `the delivery of message ${received + 1}`);
       event.changes.rows.deliveries.push([
@@ -158,7 +160,8 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
     });
   },
   ResultRecorded(event) {
-    const [target, delivery] = [event.number("targetChainId"), deliveryOf(event)];
+    const target = event.number("targetChainId");
+    const delivery = deliveryOf(event);
     changeLane(event, target, ({ acknowledged }) => {
       if (delivery.first !== acknowledged + 1) throw missing(event, `the result of message ${acknowledged + 1}`);
       event.changes.rows.deliveries.push([

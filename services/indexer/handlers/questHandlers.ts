@@ -17,8 +17,14 @@ export const QUEST_HANDLERS: Handlers<GameQuestsAbi> = {
   QuestDefined({ changes, args, text, number }) {
     const { until, played, won, claims, achievements, item, amount } = args.terms;
     changes.set("quest", questId(text("gameId"), number("questId")), {
-      ...{ id: number("questId"), until: Number(until), played: Number(played), won: Number(won) },
-      ...{ achievements, item, amount, left: Number(claims) },
+      id: number("questId"),
+      until: Number(until),
+      played: Number(played),
+      won: Number(won),
+      achievements,
+      item,
+      amount,
+      left: Number(claims),
     });
     changes.set("questGame", text("questId"), text("gameId"));
   },

@@ -17,7 +17,8 @@ function open(
   { changes, text, number }: Occurrence<"owner" | "position" | "end">,
   part: Pick<IndexedPosition, "contract" | "amount" | "isCore">,
 ): void {
-  const [owner, id] = [text("owner"), text("position")];
+  const owner = text("owner");
+  const id = text("position");
   const position = { ...part, id, end: number("end"), isClosed: false };
   changes.set("owner", `${part.contract}:${id}`, owner);
   changes.set("position", `${owner}:${part.contract}:${id}`, position);

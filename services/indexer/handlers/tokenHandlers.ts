@@ -76,7 +76,8 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   },
   Exchanged(event) {
     const { changes, text } = event;
-    const [id, departure] = [text("sendId"), movementOf(event)];
+    const id = text("sendId");
+    const departure = movementOf(event);
     const { token, amount } = departure;
     event.transfers.set(id, { from: text("from"), to: `0x${text("to").slice(-40)}`, amount });
     if (event.contract === "Lockbox") add(changes, token, "backing", BigInt(amount));

@@ -156,7 +156,8 @@ async function execute(
   };
   const entries = inputs.entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry);
   const changes = new Changes();
-  const [block, time] = [Number(batch.number), Number(batch.postedAt)];
+  const block = Number(batch.number);
+  const time = Number(batch.postedAt);
   const history = new HistoryWriter(changes, block);
   /** Payout shares, in basis points, from the latest result of a game's rules. */
   let shares: readonly bigint[] = [];
@@ -184,10 +185,11 @@ async function execute(
       args,
     };
     history.add(event, [...subjects, `batch:${hash}`]);
-    if (args.sitter !== undefined)
+    if (args.sitter !== undefined) {
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
       );
+    }
     if (name === "ItemBuy" && args.result === "Applied") countSale(changes, saleOf(replay, args));
   };
   const slices = new TimeSlices();

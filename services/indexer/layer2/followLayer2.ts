@@ -49,7 +49,14 @@ export async function followLayer2(
     }
   };
   const runner: RollupRunner = new RollupRunner({
-    ...{ rollup, gateway, reader, crypto, blobProver, clock, pollMs: 2 * pollMs, store: queue },
+    rollup,
+    gateway,
+    reader,
+    crypto,
+    blobProver,
+    clock,
+    pollMs: 2 * pollMs,
+    store: queue,
     startBlock: BigInt(contracts.Rollup.block),
     storage: await notAheadOf(store, file),
     // No peers, because syncing from a peer's snapshot would skip transactions.

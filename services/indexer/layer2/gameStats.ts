@@ -17,8 +17,9 @@ export function countTable(changes: Changes, firstId: number, seats: readonly st
   changes.update("gameStats", firstId, (stats = NO_STATS) => ({ ...stats, tables: stats.tables + 1 }));
   for (const owner of seats.filter((each) => !includesBot({ bots }, [each]))) {
     changes.update("gamePlayer", `${firstId}:${owner}`, (isKnown) => {
-      if (!isKnown)
+      if (!isKnown) {
         changes.update("gameStats", firstId, (stats = NO_STATS) => ({ ...stats, players: stats.players + 1 }));
+      }
       return true;
     });
   }

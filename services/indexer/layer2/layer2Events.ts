@@ -23,8 +23,9 @@ export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | u
 /** Returns the JSON of a leaf's or a transaction's fields, without its kind. */
 export function fieldsOf(value: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
-  for (const [name, each] of Object.entries(value))
+  for (const [name, each] of Object.entries(value)) {
     if (name !== "kind" && each !== undefined) fields[name] = toJson(each);
+  }
   return fields;
 }
 

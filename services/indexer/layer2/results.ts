@@ -55,7 +55,8 @@ export async function recordResults(
   const pairIds = endings.flatMap(({ gameId, seats }) =>
     seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
   );
-  const [pairs, changes] = [await store.entities("pair", pairIds), new Changes()];
+  const pairs = await store.entities("pair", pairIds);
+  const changes = new Changes();
   const ids = endings.map(({ sessionId }) => sessionId);
   const sitters = await store.entities("sitters", ids);
   for (const { key, ...result } of endings) {
@@ -99,12 +100,13 @@ function rate(
     const changed = before.map(({ rating }, seat) => ({ before: rating, after: ratings[seat] ?? rating }));
     changes.set("result", result.table, { ...result, ratings: changed });
   }
-  if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
+  if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat))) {
     changes.set(
       "points",
       `${gameId}:${key}`,
       Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])),
     );
+  }
   for (const [seat, old] of before.entries()) {
     const others = seats.filter((owner) => owner !== old.owner);
     const opponents = [...new Set([...old.opponents, ...others])].slice(0, MIN_OPPONENTS);

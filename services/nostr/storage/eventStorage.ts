@@ -21,7 +21,8 @@ const MAX_RESPONSE_BYTES = 131_072;
  * Minimum number of bytes that a read or a write counts as in the rate limits, and maximum number of stored kinds in
  * the filters of one subscription.
  */
-const [MIN_BYTES, MAX_LOOKUPS] = [2_048, 8];
+const MIN_BYTES = 2_048;
+const MAX_LOOKUPS = 8;
 /** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
 const KEY_BYTES = 256;
 /**
@@ -78,7 +79,8 @@ export class EventStorage {
     private readonly deps: EventStorageDeps,
     private last: number,
   ) {
-    const [{ clock }, { perMinute, members }] = [deps, CHAT_LIMITS];
+    const { clock } = deps;
+    const { perMinute, members } = CHAT_LIMITS;
     this.limits = {
       pairs: new RateLimit(perMinute / 60, perMinute, clock),
       senders: new RateLimit((members * perMinute) / 60, members * perMinute, clock),
@@ -102,7 +104,8 @@ export class EventStorage {
 
   /** Validates and stores an event. Returns the reason if the event is rejected. */
   async write(writer: Reader, event: NostrEvent): Promise<string | undefined> {
-    const [{ store, notifier }, { pairs, senders, written }] = [this.deps, this.limits];
+    const { store, notifier } = this.deps;
+    const { pairs, senders, written } = this.limits;
     const bytes = Buffer.byteLength(JSON.stringify(event));
     const fault = faultOf(writer.key, event, bytes);
     if (fault !== undefined) return fault;
@@ -144,8 +147,9 @@ export class EventStorage {
         this.limits.read.charge(reader.source, countKeys(filter) * KEY_BYTES);
         for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
           this.limits.read.charge(reader.source, stored.bytes);
-          if (matcherOf(stored.event)(filter) && (left -= stored.bytes) >= 0)
+          if (matcherOf(stored.event)(filter) && (left -= stored.bytes) >= 0) {
             hand(reader, subscription, filter, stored);
+          }
         }
       }
       return undefined;
@@ -174,8 +178,9 @@ export class EventStorage {
   private async checkProfile(event: NostrEvent): Promise<string | undefined> {
     const account = accountOf(event, this.deps.realm);
     if (account === undefined) return "invalid: a profile needs an i tag with its account's signature";
-    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS)
+    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS) {
       return "invalid: the event's timestamp is in the future, check this device's clock";
+    }
     return (await this.deps.hasAccount(account)) ? undefined : "restricted: open an account on layer 2 first";
   }
 
@@ -263,8 +268,9 @@ function faultOf(key: string, event: NostrEvent, bytes: number): string | undefi
     const fits = areKeys && named.length <= CHAT_LIMITS.members && bytes <= CHAT_LIMITS.teamBytes;
     return fits ? undefined : "invalid: a team has at most ten members and 4 KiB";
   }
-  if (event.kind === set && tagOf(event, "d") !== FRIENDS)
+  if (event.kind === set && tagOf(event, "d") !== FRIENDS) {
     return "restricted: the only supported sets are friends and team-0 to team-9";
+  }
   const isPublic = event.kind === profile || event.kind === relays;
   return isPublic && bytes > CHAT_LIMITS.profileBytes ? "invalid: a profile has at most 2 KiB" : undefined;
 }

@@ -84,7 +84,9 @@ export interface Stored {
   readonly bytes: number;
 }
 
-const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap), BigInt(CHAT_KINDS.set)];
+const PROFILE = BigInt(CHAT_KINDS.profile);
+const WRAP = BigInt(CHAT_KINDS.wrap);
+const SET = BigInt(CHAT_KINDS.set);
 /** Matches profiles. The kind is a literal, because a database may not use a partial index for a parameter. */
 const IS_PROFILE = sql<boolean>`kind = ${sql.lit(CHAT_KINDS.profile)}`;
 
@@ -204,11 +206,17 @@ export class EventStore {
     const slotTag = { [CHAT_KINDS.profile]: "i", [CHAT_KINDS.set]: "d" }[event.kind];
     const slot = (slotTag && tagOf(event, slotTag)) ?? "";
     const row = {
-      ...{ id: event.id, kind: BigInt(event.kind), sender, slot, json, bytes: BigInt(Buffer.byteLength(json)) },
+      id: event.id,
+      kind: BigInt(event.kind),
+      sender,
+      slot,
+      json,
+      bytes: BigInt(Buffer.byteLength(json)),
       network: this.hash(subscriberOf(source.address)) + this.hash(source.id),
       owner: event.kind === CHAT_KINDS.wrap ? (tagOf(event, "p") as string) : event.pubkey,
       marks: slotTag === "d" ? JSON.stringify(valuesOf(event.tags, slot === FRIENDS ? "friend" : "p")) : "",
-      ...{ created_at: BigInt(event.created_at), received_at: BigInt(this.clock.now()) },
+      created_at: BigInt(event.created_at),
+      received_at: BigInt(this.clock.now()),
     };
     return this.db.transaction().execute(async (tx) => {
       const counted = tx.updateTable("nostr_count").set((it) => ({ number: it("number", "+", 1n) }));
@@ -307,7 +315,8 @@ export const countKeys = (filter: EventFilter): number =>
   );
 
 const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
-  ...{ number: Number(number), bytes: Buffer.byteLength(json) },
+  number: Number(number),
+  bytes: Buffer.byteLength(json),
   event: JSON.parse(json) as NostrEvent,
 });
 

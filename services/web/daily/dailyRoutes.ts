@@ -34,7 +34,9 @@ const gamePath = z.object({ game: whole });
 const runPath = gamePath.extend({ day: whole, owner });
 const query = z.strictObject({ day: whole.optional(), player: owner.optional() });
 const submission = z.strictObject({
-  ...{ ...signedBy, day: z.int(), owner },
+  ...signedBy,
+  day: z.int(),
+  owner,
   log: z.string().refine(isHexBytes, "expected bytes as 0x-prefixed hex"),
 });
 
@@ -49,8 +51,10 @@ export function addDailyRoutes(
 ): void {
   if (config.store === undefined) return;
   const engine = openEngine<RunTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
-  const [store, replayer] = [new RunStore(engine), new Replayer()];
-  const [reads, writes] = [new ClientRateLimit(READS, clock), new ClientRateLimit(WRITES, clock)];
+  const store = new RunStore(engine);
+  const replayer = new Replayer();
+  const reads = new ClientRateLimit(READS, clock);
+  const writes = new ClientRateLimit(WRITES, clock);
   const readToday = async (client: Client): Promise<number> => {
     const network = config.network();
     // A developer can move a local chain's clock to end a day. On a public network, no RPC provider gets that power.
@@ -67,14 +71,16 @@ export function addDailyRoutes(
 
   app.get(`${DAILY_PATH}/:game`, async (request, reply): Promise<Leaderboard> => {
     const { client, today } = await admit(request, reads);
-    const [game, { day = today, player }] = [await gameOf(request, client), parseRequest(query, request.query)];
+    const game = await gameOf(request, client);
+    const { day = today, player } = parseRequest(query, request.query);
     if (day > today) throw notFound("UNKNOWN", `Day ${day} has not begun. Today is day ${today}.`);
     const seed = await (day === today ? store.drawSeed(day) : store.seedOf(day));
     reply.header("cache-control", "no-store");
     return { day, today, seed, ...(await store.scores(game, day, player)) };
   });
   app.get(`${DAILY_PATH}/:game/:day/:owner`, async (request) => {
-    const [{ today }, { game, day, owner }] = [await admit(request, reads), parseRequest(runPath, request.params)];
+    const { today } = await admit(request, reads);
+    const { game, day, owner } = parseRequest(runPath, request.params);
     if (day >= today) throw new HttpError(403, "DAY_NOT_OVER", "Runs are published when their day ends, at 00:00 UTC.");
     const run = await store.find(game, day, owner);
     if (run === undefined) throw notFound("UNKNOWN", `There is no such run. Runs are kept for ${RETAINED_DAYS} days.`);
@@ -82,10 +88,12 @@ export function addDailyRoutes(
   });
   app.post(`${DAILY_PATH}/:game`, { bodyLimit: MAX_BODY_BYTES }, async (request): Promise<Leaderboard> => {
     const arrivedAtMs = clock.now();
-    const [{ client, today }, run] = [await admit(request, writes), parseRequest(submission, request.body)];
+    const { client, today } = await admit(request, writes);
+    const run = parseRequest(submission, request.body);
     if (run.log.length > 2 + 2 * RUN_LIMITS.logBytes) throw invalidRun("RUN_TOO_LONG");
     requireToday(run, today);
-    const [game, seed] = [await gameOf(request, client), await store.drawSeed(today)];
+    const game = await gameOf(request, client);
+    const seed = await store.drawSeed(today);
     const signer = await requireSigner(config, client, { ...run, gameId: game.id, seed }, clock.now() / 1_000);
     const submitter = { id: client.id, address: client.address, owner: run.owner };
     const score = await replayer.scoreOf(submitter, { code: game.code, callGas: game.callGas, seed }, run.log);
@@ -106,15 +114,17 @@ export function addDailyRoutes(
 }
 
 function requireToday({ day }: RunSubmission, today: number): void {
-  if (day !== today)
+  if (day !== today) {
     throw new HttpError(409, "WRONG_DAY", `Only runs for today, day ${today}, are accepted. Play with today's seed.`);
+  }
 }
 
 async function gameOf(request: FastifyRequest, client: Client): Promise<GameWithRules> {
   const { game: id } = parseRequest(gamePath, request.params);
   const game = await askSelf<GameWithRules>(request.server, client, `/games/${id}`);
-  if (game === undefined)
+  if (game === undefined) {
     throw notFound("NO_GAME", `This site cannot load game ${id}. Check the ID, or try again later.`);
+  }
   if (!isSinglePlayer(game.manifest)) throw notFound("UNKNOWN", `Game ${id} is not a single-player game.`);
   return game;
 }

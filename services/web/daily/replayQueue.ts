@@ -32,13 +32,15 @@ export class ReplayQueue {
    */
   async run<Result>({ id, owner, address }: Submitter, job: () => Promise<Result>): Promise<Result> {
     const subscriber = subscriberOf(address);
-    const [all, own] = [[...this.byAddress.values()].flat(), this.byAddress.get(subscriber) ?? []];
+    const all = [...this.byAddress.values()].flat();
+    const own = this.byAddress.get(subscriber) ?? [];
     if (
       own.length >= LIMITS.perAddress ||
       all.filter((entry) => entry.id === id).length >= LIMITS.perClient ||
       all.filter((entry) => entry.owner === owner).length >= LIMITS.perAccount
-    )
+    ) {
       throw rateLimited();
+    }
     if (all.length >= this.capacity) this.dropAbove(own.length + 1);
     return new Promise((resolve, reject) => {
       own.push({ id, owner, reject, run: () => Promise.resolve().then(job).then(resolve, reject) });

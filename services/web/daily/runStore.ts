@@ -127,7 +127,8 @@ export class RunStore {
 
   async find(gameId: number, day: number, owner: string): Promise<PublishedRun | undefined> {
     const runs = runsOf(await this.db(), gameId, day).select(["score", "signer", "signature", "log"]);
-    const [row, seed] = [await runs.where("owner", "=", owner).executeTakeFirst(), await this.seedOf(day)];
+    const row = await runs.where("owner", "=", owner).executeTakeFirst();
+    const seed = await this.seedOf(day);
     return row && seed !== undefined ? { ...row, day, owner, seed, score: Number(row.score) } : undefined;
   }
 
@@ -137,11 +138,12 @@ export class RunStore {
    */
   async sweep(today: number): Promise<void> {
     const db = await this.db();
-    for (const table of ["daily_runs", "daily_seeds"] as const)
+    for (const table of ["daily_runs", "daily_seeds"] as const) {
       await db
         .deleteFrom(table)
         .where("day", "<", BigInt(today - RETAINED_DAYS))
         .execute();
+    }
     const counted = db.selectFrom("daily_runs").select((each) => each.fn.countAll<bigint>().as("count"));
     const excess = Number((await counted.executeTakeFirstOrThrow()).count) - this.maxRuns;
     if (excess <= 0) return;

@@ -67,7 +67,8 @@ export function addInvitations(
   const { clock, log, notify } = deps;
   const engine = openEngine<InvitationTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
   const store = new InvitationStore(engine, clock, notify);
-  const [reads, writes] = [new ClientRateLimit(READS, clock), new ClientRateLimit(WRITES, clock)];
+  const reads = new ClientRateLimit(READS, clock);
+  const writes = new ClientRateLimit(WRITES, clock);
   const limited = (request: FastifyRequest, limit: ClientRateLimit): Client => {
     if (limit.allows(clientOf(request))) return clientOf(request);
     throw rateLimited();
@@ -78,19 +79,21 @@ export function addInvitations(
     return reply.header("cache-control", "no-store").send(rows.map(invitationOf));
   });
   app.post(INVITATIONS_PATH, { bodyLimit: MAX_BODY_BYTES }, async (request) => {
-    const [client, { action, ...signed }] = [limited(request, writes), parseRequest(body, request.body)];
+    const client = limited(request, writes);
+    const { action, ...signed } = parseRequest(body, request.body);
     const network = config.network();
     if (network.state !== "ready") throw new HttpError(503, "BUSY", "The site is starting. Try again in a moment.");
     const { settings } = action.type === "create" ? action : invitationOf(await store.get(action.id));
     const { challenge, ticket } = actionTicket(network.id, action, settings);
     const message = { type: "ticket", ticket, ...signed } as const;
     const player = await check(config, client, challenge, message, clock.now() / 1_000).catch(unavailable);
-    if (typeof player === "string")
+    if (typeof player === "string") {
       throw new HttpError(
         409,
         player,
         "Sign with a session key of the account that may play this game for this wager.",
       );
+    }
     const seated = action.type === "start" ? await playersAt(config, client, action.table, settings) : [];
     if (action.type !== "create") return invitationOf(await store.apply(action, player.owner, seated));
     await requireOffered(app, client, network, settings);
@@ -139,7 +142,8 @@ function maintain(
   { log, notify }: InvitationDeps,
 ): void {
   const sweep = (): void => void store.sweep().catch((error: unknown) => log.warn({ error }, "invitations not swept"));
-  let [seen, isReading] = [new Set<string>(), false];
+  let seen = new Set<string>();
+  let isReading = false;
   const readChanges = async (): Promise<void> => {
     if (isReading) return;
     isReading = true;

@@ -76,7 +76,11 @@ export function invitationOf(row: InvitationRow): Invitation {
   const settings: TableSettings = JSON.parse(row.settings);
   const all = playersOf(row);
   return {
-    ...{ id: row.id, host: row.host, settings, guests: guestsOf(row), state: row.state },
+    id: row.id,
+    host: row.host,
+    settings,
+    guests: guestsOf(row),
+    state: row.state,
     players: all.length < settings.seats ? undefined : all,
     table: row.table_name || undefined,
     expires: Math.floor(Number(row.expires_at) / 1_000),
@@ -115,10 +119,20 @@ export class InvitationStore {
    * the database, it evicts other invitations instead of failing, so that nobody can block new ones by filling it.
    */
   async create(given: Pick<InvitationRow, "id" | "host" | "language" | "address">, settings: TableSettings) {
-    const [db, now] = [await this.db(), this.now()];
+    const db = await this.db();
+    const now = this.now();
     const row: InvitationRow = {
-      ...{ ...given, settings: JSON.stringify(settingsOf(settings)), guests: "", state: "open", table_name: "" },
-      ...{ caller: "", called_at: 0n, host_called_at: 0n, guest_called_at: 0n, version: 0n, changed_at: now },
+      ...given,
+      settings: JSON.stringify(settingsOf(settings)),
+      guests: "",
+      state: "open",
+      table_name: "",
+      caller: "",
+      called_at: 0n,
+      host_called_at: 0n,
+      guest_called_at: 0n,
+      version: 0n,
+      changed_at: now,
       expires_at: now + BigInt(1_000 * INVITATION_SECONDS),
     };
     const adding = db.insertInto("invitations").values(row).returning("id");
@@ -148,7 +162,8 @@ export class InvitationStore {
     seated: readonly string[] = [],
   ): Promise<InvitationRow> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const [row, now] = [await this.get(action.id), this.now()];
+      const row = await this.get(action.id);
+      const now = this.now();
       const change = changeOf(row, action, player, seated, now);
       if (change === undefined) return row;
       const changed = await (
@@ -237,10 +252,12 @@ function changeOf(
   seated: readonly string[],
   now: bigint,
 ): Partial<InvitationRow> | undefined {
-  const [{ guests, players, settings }, isPlayer] = [invitationOf(row), playersOf(row).includes(player)];
+  const { guests, players, settings } = invitationOf(row);
+  const isPlayer = playersOf(row).includes(player);
   if (action.type === "join") {
-    if (row.state !== "open")
+    if (row.state !== "open") {
       throw new HttpError(409, "INVITATION_CLOSED", "This invitation was cancelled or has been used.");
+    }
     if (isPlayer) return players && callOf(row, player, now);
     if (players) throw new HttpError(409, "INVITATION_FULL", "Other players have accepted this invitation.");
     const isLast = playersOf(row).length + 1 === settings.seats;

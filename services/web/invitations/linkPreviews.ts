@@ -79,7 +79,8 @@ export function addLinkPreviews(
     ["/i/:id", (id) => invitationAt(invitations, id)],
   ]);
   app.addHook<{ Params: { id?: string } }>("preHandler", (request, reply, done) => {
-    const [read, network] = [subjects.get(`${request.routeOptions.url}`.replace(/\/$/, "")), config.network()];
+    const read = subjects.get(`${request.routeOptions.url}`.replace(/\/$/, ""));
+    const network = config.network();
     if (!read || network.state !== "ready" || isPerson(request) || !rate.allows(clientOf(request))) return done();
     const render = async (): Promise<string | undefined> => {
       const subject = await read(request.params.id ?? "", clientOf(request));
@@ -138,8 +139,9 @@ async function tableAt(
   if (result !== undefined) return { game: result.gameId, owners: result.seats, title };
   const api = sequencerFor(config, client);
   const session = await api.session(Number.parseInt(name));
-  if (session !== undefined && tableName(session) === name)
+  if (session !== undefined && tableName(session) === name) {
     return { game: session.game.gameId, owners: session.players.map(({ owner }) => owner), title };
+  }
   // Players share a game right after it ends, which is before the indexer has its result.
   const ended = await api.leaf(Number.parseInt(name));
   const game = ended?.kind === "FinishedSession" && tableName(ended) === name ? await api.leaf(ended.game) : undefined;
@@ -147,7 +149,9 @@ async function tableAt(
 }
 
 async function pageOf(request: FastifyRequest, config: Config, network: ReadyNetwork, subject: Subject) {
-  const [{ server: app, headers }, client, { owners, terms }] = [request, clientOf(request), subject];
+  const { server: app, headers } = request;
+  const client = clientOf(request);
+  const { owners, terms } = subject;
   const [game, names] = await Promise.all([
     gameAt(app, client, subject.game),
     owners.length === 0
@@ -161,7 +165,8 @@ async function pageOf(request: FastifyRequest, config: Config, network: ReadyNet
     ? [CHINESE, manifest.translations["zh-Hans"] ?? manifest]
     : [ENGLISH, manifest];
   const nameOf = (owner: string): string => {
-    const [level, known] = [botLevelOf(network, owner), names?.[owner]];
+    const level = botLevelOf(network, owner);
+    const known = names?.[owner];
     return level ? texts.bots[level] : known ? shownName(known) : owner.slice(0, 6);
   };
   const amount = `${formatEther(terms?.stake ?? 0).replace(/\.0$/, "")} ${nativeSymbolOf(network)}`;

@@ -117,8 +117,9 @@ export class Lobby {
     const [opener, ...guests] = match.entries;
     if (entry !== opener) return match.seated.size === match.entries.length ? this.conclude(match, false) : undefined;
     const session = await this.ports.session(index, entry.source).catch(() => undefined);
-    if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${guests.map(({ owner }) => owner)}`)
+    if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${guests.map(({ owner }) => owner)}`) {
       return;
+    }
     // The other players run the same check a little later, so it must hold for their whole time to join.
     const now = await this.ports.chainTime(entry.source);
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
@@ -134,8 +135,9 @@ export class Lobby {
     // A player is in at most one pending match, even if the connection of the matched ticket has closed.
     const matched = new Set([...this.matches].flatMap(({ entries }) => entries.map(({ owner }) => owner)));
     const pools = new Map<string, Set<Entry>>();
-    for (const entry of this.entries.values())
+    for (const entry of this.entries.values()) {
       if (!matched.has(entry.owner)) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
+    }
     for (const pool of pools.values()) this.pair(pool, now);
     await Promise.all([...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true)));
   }
@@ -145,10 +147,8 @@ export class Lobby {
    * those who accept any opponent.
    */
   waiting(room?: string): readonly WaitingPlayers[] {
-    const [found, now] = [
-      new Map<string, TableSettings & { count: number; seconds: number }>(),
-      this.ports.clock.monotonic(),
-    ];
+    const found = new Map<string, TableSettings & { count: number; seconds: number }>();
+    const now = this.ports.clock.monotonic();
     for (const { ticket, match, since } of this.entries.values()) {
       if (match !== undefined || ticket.room !== room || (room === undefined && ticket.players)) continue;
       const key = JSON.stringify(settingsOf(ticket));

@@ -42,8 +42,12 @@ const whole = z
   .min(1)
   .max(2 ** 32 - 1);
 export const ticket = z.strictObject({
-  ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(MAX_PLAYERS) },
-  ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
+  gameId: whole,
+  stake: z.string().regex(/^(0|[1-9]\d{0,38})$/),
+  seats: z.int().min(2).max(MAX_PLAYERS),
+  moveSeconds: whole,
+  lifeSeconds: whole,
+  allowsItems: z.boolean(),
   room: z.string().max(80).optional(),
   players: z
     .array(z.string().regex(/^0x[0-9a-f]{40}$/))
@@ -89,8 +93,9 @@ export function addLobby(
   const chainTime = (source: Client) => reads.chainTime(source);
   const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
   const submit = async (client: number, source: Client, challenge: string, given: SignedTicket): Promise<void> => {
-    if (config.network && !allowsWager(config.network(), given.ticket.stake))
+    if (config.network && !allowsWager(config.network(), given.ticket.stake)) {
       return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
+    }
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") return send(client, { type: "rejected", error: queuedPlayer });
     lobby.add(client, await reads.complete(queuedPlayer));
@@ -220,8 +225,9 @@ export async function check(
   if (found === undefined || ticket.players?.includes(found.holder.owner) === false) return "FORGED";
   const { holder, key } = found;
   const stake = BigInt(ticket.stake);
-  if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
+  if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake)) {
     return "UNDERFUNDED";
+  }
   return { ticket, owner: holder.owner, source };
 }
 

@@ -67,7 +67,8 @@ export class RatingLadder<Player extends Rated> {
 /** Returns the first `count` players who are still waiting, starting at a rung and moving in one direction. */
 function waitingFrom<Player>(start: Rung<Player> | undefined, direction: "lower" | "higher", count: number): Player[] {
   const found: Player[] = [];
-  for (let rung = start; rung !== undefined && found.length < count; rung = rung[direction])
+  for (let rung = start; rung !== undefined && found.length < count; rung = rung[direction]) {
     found.push(...rung.players.slice(rung.next, rung.next + count - found.length));
+  }
   return found;
 }

@@ -29,10 +29,11 @@ clubTask(
     const { mutual, call, id, unit } = await openClub(session, args.club);
     const { address } = await session.signer();
     const free = await mutual.freeBalanceOf(id, address, { blockTag: session.live ? "latest" : "pending" });
-    if (free === 0n)
+    if (free === 0n) {
       throw new TaskError(
         "You have no unlocked balance. Your balance up to the cap stays locked until 14 days after cover:leave.",
       );
+    }
     const amount = args.amount === undefined ? free : unit.parse("amount", args.amount);
     const to = await session.account("to", args.to ?? address);
     await submit(session, `Withdraw ${unit.show(amount)} from club ${id} to ${to}`, call("withdraw", id, amount, to));

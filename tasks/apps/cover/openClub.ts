@@ -32,7 +32,8 @@ export async function openMutual(session: Session) {
 
 /** Reads a club by its ID. The returned `risk` is a message that states the maximum amount a member can lose. */
 export async function openClub(session: Session, given: string) {
-  const [{ mutual, call }, id] = [await openMutual(session), parseWhole("club", given)];
+  const { mutual, call } = await openMutual(session);
+  const id = parseWhole("club", given);
   if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
   const { club, members } = await mutual.clubOf(id);
   const unit = await unitOf(await openToken(session, club.token));

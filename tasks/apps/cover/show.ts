@@ -9,7 +9,8 @@ withSessionParams(task("cover:show", "Prints a club's cap, members, balances and
   .addParam("club", "Club ID")
   .setAction(async (args: ClubArgs, hre): Promise<readonly Standing[]> => {
     const session = await openSession(hre, args);
-    const [{ mutual, id, club, members, unit, risk }, now] = [await openClub(session, args.club), await session.time()];
+    const { mutual, id, club, members, unit, risk } = await openClub(session, args.club);
+    const now = await session.time();
     session.say(`${risk}. The remaining cap is ${unit.show(await mutual.remainingCap(id))} per member`);
     const standings = members.map((member) => standingOf(member, club.cap, now));
     for (const [seat, { balance, coveredFrom, leavesAt, claimId }] of members.entries()) {

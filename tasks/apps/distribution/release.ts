@@ -20,19 +20,23 @@ withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of
   .addOptionalParam("beneficiary", "Address or name of the beneficiary (default: the sender)")
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly amount: bigint }> => {
     const session = await openSession(hre, args);
-    const [distributions, token] = [await openDistributions(session), await openToken(session, args.token)];
+    const distributions = await openDistributions(session);
+    const token = await openToken(session, args.token);
     const beneficiary = await session.accountOrSender("beneficiary", args.beneficiary);
-    const [unit, now] = [await unitOf(token), await session.time()];
+    const unit = await unitOf(token);
+    const now = await session.time();
     const obstacles: string[] = [];
     let amount = 0n;
     for (const to of await distributions.walletsOf(token)) {
       const wallet = await connect("ContributorsVesting", to, session.provider, session.artifacts);
       if ((await wallet.owner()) !== beneficiary) continue;
-      const [held, released] = [await token.balanceOf(to), await wallet["released(address)"](token)];
+      const held = await token.balanceOf(to);
+      const released = await wallet["released(address)"](token);
       if (held === 0n) continue;
       const due = (await wallet["vestedAmount(address,uint64)"](token, now)) - released;
       if (due <= 0n) {
-        const [cliff, end] = [await wallet.cliff(), await wallet.end()];
+        const cliff = await wallet.cliff();
+        const end = await wallet.end();
         obstacles.push(
           `${unit.show(held)} ${now < cliff ? "are locked" : "vest"} until ${formatTime(now < cliff ? cliff : end)}`,
         );
@@ -44,11 +48,12 @@ withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of
         amount += (await wallet["released(address)"](token)) - released;
       }
     }
-    if (amount === 0n)
+    if (amount === 0n) {
       throw new TaskError(
         `There is nothing to release to ${beneficiary}: ` +
           `${obstacles.join("; ") || "no wallet holds this token for that account"}.`,
       );
+    }
     for (const line of [`${unit.show(amount)} released`, ...obstacles]) session.say(`  ${line}`);
     return { amount };
   });

@@ -32,7 +32,9 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
   if (!external?.EAS || !contracts.QSCFactory) throw missingApplication(session, "eas");
   const origin = site && new URL(parseUrl("site", site)).origin;
   return new EasReader({
-    ...{ eas: external.EAS.address, factory: contracts.QSCFactory.address, now: Number(await session.time()) },
+    eas: external.EAS.address,
+    factory: contracts.QSCFactory.address,
+    now: Number(await session.time()),
     call: (to, data) => session.provider.call({ to, data }),
     list: origin
       ? (query) => ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`)
@@ -46,8 +48,9 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
  */
 export async function requireAttestation(reader: EasReader, key: string, uid: string): Promise<EasAttestation> {
   const attestation = isHexString(uid, 32) ? await reader.attestation(uid) : undefined;
-  if (attestation === undefined)
+  if (attestation === undefined) {
     throw new TaskError(`--${key} ${uid}: this chain has no well-formed attestation with this UID.`);
+  }
   return attestation;
 }
 
@@ -61,14 +64,16 @@ export async function write(
   what: string,
   content: AttestationContent,
 ): Promise<string> {
-  const [{ eas, now }, fault] = [reader.source, faultOf(content)];
+  const { eas, now } = reader.source;
+  const fault = faultOf(content);
   if ((content.expires ?? Infinity) <= now) throw new TaskError("--until: the time must be in the future.");
   if (fault !== undefined) throw new TaskError(FAULTS[fault] ?? "Times must be between the years 1970 and 9999.");
   await register(session, reader, content.kind);
   const { logs, from } = await submit(session, what, { to: eas, data: encodeAttest(content) });
   const uid = attestedIn(logs, eas, from);
-  if (uid === undefined)
+  if (uid === undefined) {
     throw new TaskError(`The contract at ${eas} did not create an attestation. Check the deployment's EAS setting.`);
+  }
   session.say(`  attestation UID: ${uid}`);
   return uid;
 }

@@ -20,7 +20,8 @@ const expiryOf = ({ until }: Args<never>) => (until === undefined ? undefined : 
  * saved before its hash is sent on chain, because a lost salt cannot be recovered.
  */
 async function saltedCopy(path: string): Promise<string> {
-  const [content, copy] = [await fileAt("file", path), path + SALTED_ENDING];
+  const content = await fileAt("file", path);
+  const copy = path + SALTED_ENDING;
   if (unsalted(content) !== undefined) return path;
   await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
     (cause: unknown) => {
@@ -46,8 +47,10 @@ for (const [kind, description] of [
     .addOptionalParam("until", UNTIL)
     .setAction(async (args: Args<"subject" | "file">, hre): Promise<string> => {
       const session = await openSession(hre, args);
-      const [reader, subject] = [await openEas(session), await session.account("subject", args.subject)];
-      const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
+      const reader = await openEas(session);
+      const subject = await session.account("subject", args.subject);
+      const expires = expiryOf(args);
+      const copy = await saltedCopy(args.file);
       const what =
         `Attest to ${description} about ${subject}, who will need the file ${copy}. Both accounts and the kind ` +
         "of attestation are public";
@@ -61,14 +64,17 @@ withCommonParams(task("eas:consent", "Allows sites to show a credit or identity 
   .addOptionalParam("until", UNTIL)
   .setAction(async (args: Args<"uid" | "file">, hre): Promise<string> => {
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const reader = await openEas(session);
+    const { address } = await session.signer();
     const { uid, kind, subject, document, writer } = await requireAttestation(reader, "uid", args.uid);
-    if (!needsConsent(kind) || subject !== address.toLowerCase())
+    if (!needsConsent(kind) || subject !== address.toLowerCase()) {
       throw new TaskError(`--uid ${uid}: this is not a credit or identity attestation about ${address}.`);
-    if (sha256(await fileAt("file", args.file)) !== document)
+    }
+    if (sha256(await fileAt("file", args.file)) !== document) {
       throw new TaskError(
         `--file ${args.file}: the file does not match the attestation's hash. Ask ${writer} for the salted copy.`,
       );
+    }
     const content = { kind: "consent", refersTo: uid, document, expires: expiryOf(args) } as const;
     return write(session, reader, `Allow everyone to see the ${kind} attestation by ${writer}`, content);
   });
@@ -77,15 +83,18 @@ withCommonParams(task("eas:revoke", "Revokes a consent, credit record or identit
   .addParam("uid", "UID of the attestation to revoke")
   .setAction(async (args: Args<"uid">, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const reader = await openEas(session);
+    const { address } = await session.signer();
     const { uid, kind, writer, revoked } = await requireAttestation(reader, "uid", args.uid);
-    if (!SCHEMAS[kind].isRevocable)
+    if (!SCHEMAS[kind].isRevocable) {
       throw new TaskError(`A ${kind} attestation cannot be revoked. Publish a correction instead.`);
-    if (writer !== address.toLowerCase())
+    }
+    if (writer !== address.toLowerCase()) {
       throw new TaskError(
         `Cannot revoke this attestation: only ${writer}, its author, can do that. To hide an ` +
           "attestation about you, pass the UID of your consent instead.",
       );
+    }
     if (revoked !== undefined) return session.say("This attestation is already revoked.");
     await submit(session, `Revoke the ${kind} attestation ${uid}`, {
       to: reader.source.eas,

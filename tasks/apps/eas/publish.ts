@@ -40,12 +40,15 @@ withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain 
   .addOptionalParam("file", "Path of a supporting document. Only its SHA-256 hash is published")
   .setAction(async (args: TraceArgs, hre): Promise<string> => {
     const { lot, after, next, file } = args;
-    if ((lot === undefined) === (after === undefined))
+    if ((lot === undefined) === (after === undefined)) {
       throw new TaskError("Specify either --lot to start a trace or --after to continue one.");
+    }
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const reader = await openEas(session);
+    const { address } = await session.signer();
     const content: AttestationContent = {
-      ...{ kind: "trace", text: tidyText(args.text) },
+      kind: "trace",
+      text: tidyText(args.text),
       ...(after === undefined ? { lot: tidyText(lot ?? "") } : await placeAfter(reader, after, address)),
       subject: next === undefined ? undefined : await session.account("next", next),
       document: file === undefined ? undefined : sha256(await fileAt("file", file)),
@@ -57,14 +60,17 @@ withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain 
 async function placeAfter(reader: EasReader, uid: string, sender: string) {
   const previous = await requireAttestation(reader, "after", uid);
   const line = await reader.lineOf(previous);
-  if (previous.kind !== "trace" || line === undefined)
+  if (previous.kind !== "trace" || line === undefined) {
     throw new TaskError(`--after ${uid}: this attestation is not a valid step of a trace.`);
-  if (previous.subject !== sender.toLowerCase())
+  }
+  if (previous.subject !== sender.toLowerCase()) {
     throw new TaskError(
       `--after ${uid}: that step names ${previous.subject ?? "nobody"} as the next writer, not ${sender}.`,
     );
-  if (line.length === ATTESTATION_LIMITS.stepsInLine)
+  }
+  if (line.length === ATTESTATION_LIMITS.stepsInLine) {
     throw new TaskError(`This trace has reached the maximum of ${line.length} steps. Start a new one with --lot.`);
+  }
   return { lot: previous.lot, refersTo: previous.uid };
 }
 
@@ -78,7 +84,8 @@ withCommonParams(task("eas:notice", "Publishes a permanent notice as an attestat
   )
   .setAction(async (args: NoticeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
-    const [text, document] = [tidyText(args.text), sha256(await fileAt("file", args.file))];
+    const text = tidyText(args.text);
+    const document = sha256(await fileAt("file", args.file));
     const validFrom = args.validFrom === undefined ? undefined : Number(parseTime("valid-from", args.validFrom));
     const content = { kind: "notice", text, document, validFrom } as const;
     return write(session, await openEas(session), `Publish the notice "${text}"`, content);

@@ -30,30 +30,34 @@ withSessionParams(
     const session = await openSession(hre, args);
     const reader = await openEas(session, args.site);
     const found = await reader.examine((await requireAttestation(reader, "uid", args.uid)).uid);
-    if (typeof found === "string")
+    if (typeof found === "string") {
       throw new TaskError(
         "This attestation is invalid: its author was not authorized to write it, or it does not match the " +
           "attestation that it refers to.",
       );
-    if (found.isWithheld)
+    }
+    if (found.isWithheld) {
       throw new TaskError(
         "This attestation is not shown, because no consent from its subject was found. Pass the UID of the " +
           "consent, or add --site.",
       );
+    }
     const shown = found.trace ?? { steps: [found.attestation, ...found.consents], forks: [] };
     for (const line of await linesOf(reader, shown)) session.say(line);
-    if (found.trace && found.listing !== "whole")
+    if (found.trace && found.listing !== "whole") {
       session.say(
         `Later steps and forks may be missing: ${args.site ? `the site's list is ${found.listing}` : "add --site"}`,
       );
-    else if (found.trace) session.say("The site reports no other steps or forks. This was not verified on chain.");
+    } else if (found.trace) session.say("The site reports no other steps or forks. This was not verified on chain.");
     if (args.file === undefined) return found;
     const hash = sha256(await fileAt("file", args.file));
     const match = stepsOf(shown).find(({ document }) => document === hash);
-    if (match === undefined)
+    if (match === undefined) {
       throw new TaskError(`--file ${args.file}: none of these attestations has the file's hash ${hash}.`);
-    if (!isInForce(match, reader.source.now))
+    }
+    if (!isInForce(match, reader.source.now)) {
       throw new TaskError(`--file ${args.file}: the attestation for this file is revoked or expired.`);
+    }
     session.say(`${args.file} is the file of ${match.uid}, by ${match.writer}`);
     return found;
   });
@@ -61,11 +65,12 @@ withSessionParams(
 async function linesOf(reader: EasReader, { steps, forks }: Branch): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const step of steps) lines.push(...formatAttestation(step, await reader.isCertified(step.writer)));
-  for (const [at, fork] of forks.entries())
+  for (const [at, fork] of forks.entries()) {
     lines.push(
       `FORK, branch ${at + 1} of ${forks.length}:`,
       ...(await linesOf(reader, fork)).map((line) => `| ${line}`),
     );
+  }
   return lines;
 }
 

@@ -25,15 +25,18 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const session = await openSession(hre, args);
       const governed = await openGovernor(session);
       const proposal = await findProposal(session, governed, args.proposal);
-      const [{ governance }, { id, calls }] = [governed, proposal];
+      const { governance } = governed;
+      const { id, calls } = proposal;
       const state = await governance.state(id);
-      if (step === "execute" && state === "executed")
+      if (step === "execute" && state === "executed") {
         return enter(session, await executionOf(session, governed, proposal));
-      if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
+      }
+      if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued")) {
         throw new TaskError(
           `Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
             "and then be executed.",
         );
+      }
       const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
       const call = governance.prepareStep(step, proposal);
       if (args.safe !== undefined) {
@@ -56,7 +59,8 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
 /** Finds the transaction that executed a proposal, in the time between the end of its delay and its expiry. */
 async function executionOf({ provider }: Session, governed: Governed, { id }: Proposal): Promise<string> {
   const { governor, accessManager, deploymentFile } = governed;
-  const [history, eta] = [logHistoryOf(provider), await governor.proposalEta(id)];
+  const history = logHistoryOf(provider);
+  const eta = await governor.proposalEta(id);
   const { from } = await history.blockAt(eta, firstBlockOf(deploymentFile, "StakeGovernor"));
   const to = (await history.blockAt(eta + (await accessManager.expiration()), from)).to - 1n;
   const isExecution = ({ data }: { readonly data: string }): boolean => BigInt(data) === id;
@@ -65,11 +69,12 @@ async function executionOf({ provider }: Session, governed: Governed, { id }: Pr
     { from, to, until: (page) => page.some(isExecution) },
   );
   const found = logs.find(isExecution);
-  if (found === undefined)
+  if (found === undefined) {
     throw new TaskError(
       "The proposal was already executed, but its transaction was not found in the logs. Import it with " +
         "role:import-tx --transaction 0x…",
     );
+  }
   return found.transactionHash;
 }
 

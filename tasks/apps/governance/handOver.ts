@@ -23,12 +23,15 @@ withSafeParam(
 )
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
-    if (!Object.hasOwn(HANDOVERS, args.roles))
+    if (!Object.hasOwn(HANDOVERS, args.roles)) {
       throw new TaskError(`--roles ${args.roles}: expected one of ${Object.keys(HANDOVERS).join(", ")}.`);
-    const [session, handover] = [await openSession(hre, args), args.roles as Handover];
+    }
+    const session = await openSession(hre, args);
+    const handover = args.roles as Handover;
     const governed = await openGovernor(session);
     const { accessManager: manager, deploymentFile } = governed;
-    const [to, multisig] = [`${manager.target}`, await currentMember(session, governed, handover)];
+    const to = `${manager.target}`;
+    const multisig = await currentMember(session, governed, handover);
     const open = [];
     for (const call of await handoverCalls(governed, handover, multisig)) {
       const operation = await manager.hashOperation(multisig, to, call.data);
@@ -83,12 +86,14 @@ async function requireNoAllowance({ token }: Governed): Promise<void> {
 async function requireReady(governed: Governed): Promise<void> {
   await requireNoAllowance(governed);
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
-  if (odd !== undefined)
+  if (odd !== undefined) {
     throw new TaskError(
       `Cannot hand over the role: ${odd.subject} is ${odd.found}, but governance requires ${odd.expected}. ` +
         "Restore that value first.",
     );
-  const [locked, min] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
+  }
+  const locked = await lockedVotes(governed);
+  const min = LOCKED_QUORUMS * (await governed.governor.quorum(0));
   if (locked >= min) return;
   throw new TaskError(
     `Cannot hand over the role: only ${formatEther(locked)} COS is staked or delegated, and the governor ` +

@@ -27,10 +27,12 @@ export async function handoverCalls(
   handover: Handover,
   from: string,
 ): Promise<readonly HandoverCall[]> {
-  if (governor === undefined)
+  if (governor === undefined) {
     throw new DeploymentError("This chain has no governor. The governor exists only on the home chain.");
+  }
   const role = HANDOVERS[handover];
-  const [to, { delaySeconds }] = [await governor.getAddress(), await governor.rules()];
+  const to = await governor.getAddress();
+  const { delaySeconds } = await governor.rules();
   return [
     {
       what: `Give ${roleName(role)} to the governor ${to}`,

@@ -100,17 +100,20 @@ export async function findProposal(session: Session, governed: Governed, name: s
   const search = created ?? (await proposalsOf(session, governed));
   const [found, other] = search.proposals.filter(({ id }) => `${id}`.startsWith(name));
   // A short prefix could also match a proposal in the missing logs.
-  if (search.failure !== undefined && (found === undefined || name.length < SHOWN_DIGITS))
+  if (search.failure !== undefined && (found === undefined || name.length < SHOWN_DIGITS)) {
     throw new TaskError(
       `Cannot find the proposal, because ${missingLogs(session, search)}, or use a site's /govern page.`,
     );
-  if (found === undefined)
+  }
+  if (found === undefined) {
     throw new TaskError(
       `--proposal ${name}: no proposal ID starts with these digits. An older proposal needs its full ID, which ` +
         "govern:show --all lists.",
     );
-  if (other !== undefined)
+  }
+  if (other !== undefined) {
     throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
+  }
   return found;
 }
 

@@ -32,26 +32,30 @@ withCommonParams(
     for (const written of args.calls.split(";")) {
       const [, contract = "", name = "", values = ""] = /^\s*(\w+)\.(\w+)\((.*)\)\s*$/.exec(written) ?? [];
       const known = await functionOf(session, governed.deploymentFile, contract, name);
-      if (known === undefined)
+      if (known === undefined) {
         throw new TaskError(
           `--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`,
         );
+      }
       calls.push({ ...callOf(known, values), value: "0" });
     }
-    if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length)
+    if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length) {
       throw new TaskError(
         "--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.",
       );
+    }
     await requireRoles(governed, calls);
     const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governance.rules();
-    const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
-    for (const { to, data } of calls.filter((call) => call.to !== manager))
+    const manager = `${governed.accessManager.target}`;
+    const time = await session.time();
+    for (const { to, data } of calls.filter((call) => call.to !== manager)) {
       await requireFuture(
         session,
         manager,
         { to, data },
         time + votingDelaySeconds + votingPeriodSeconds + delaySeconds,
       );
+    }
     return propose(session, governed, calls, args.description);
   });
 
@@ -70,7 +74,8 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
   .setAction(async (args: GrantArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
-    const [receiver, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
+    const receiver = await session.account("to", args.to);
+    const amount = parseAmount("amount", args.amount, 18);
     const vestingSeconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
     const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });
     await rehearse(session, call.to, { to: call.to, data: call.data });
@@ -90,16 +95,18 @@ async function requireRoles({ accessManager, governor }: Governed, calls: readon
 }
 
 async function propose(session: Session, governed: Governed, calls: ProposalCall[], text: string) {
-  if (text.trim() === "")
+  if (text.trim() === "") {
     throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
+  }
   const { governance } = governed;
   const { address } = await session.signer();
   const live = await governance.liveProposalOf(address);
-  if (live !== undefined)
+  if (live !== undefined) {
     throw new TaskError(
       `${address} can have only one open proposal, and ${live} is still open. Wait until it is executed, defeated, ` +
         "cancelled or expired.",
     );
+  }
   const call = governance.prepareProposal(address, calls, text);
   const what = `Propose to the governor:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
   await submit(session, what, call);

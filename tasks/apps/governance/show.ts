@@ -24,12 +24,14 @@ withSessionParams(task("govern:show", "Lists the recent proposals, or shows one 
       const [title = ""] = proposal.text.split("\n");
       session.say(`${String(proposal.id).slice(0, digits)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
     }
-    if (search?.failure !== undefined)
+    if (search?.failure !== undefined) {
       throw new TaskError(`Older proposals may be missing, because ${missingLogs(session, search)}.`);
-    if (states.length === 0)
+    }
+    if (states.length === 0) {
       session.say(
         args.all === true ? "There are no proposals." : "There are no recent proposals. Add --all to list older ones.",
       );
+    }
     if (one === undefined) return states;
     const { id, calls, text } = one;
     const { votes, snapshot, deadline, eta } = await governed.governance.status(id);
@@ -40,7 +42,8 @@ withSessionParams(task("govern:show", "Lists the recent proposals, or shows one 
     session.say(`Calls:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
     session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
-    if (await governed.governance.canCancel(id, ZeroAddress))
+    if (await governed.governance.canCancel(id, ZeroAddress)) {
       session.say("The proposer is below the threshold, so anyone can cancel this proposal with govern:cancel.");
+    }
     return states;
   });

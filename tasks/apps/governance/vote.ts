@@ -30,8 +30,9 @@ withCommonParams(
     const proposal = await findProposal(session, governed, args.proposal);
     const { governance } = governed;
     const state = await governance.state(proposal.id);
-    if (state !== "active")
+    if (state !== "active") {
       throw new TaskError(`Cannot vote because this proposal is ${state}. Run govern:show to see its voting period.`);
+    }
     const { address } = await session.signer();
     const call = await withExplainedErrors(session, () =>
       governance.prepareVote(address, proposal.id, choice, args.reason),

@@ -17,7 +17,8 @@ withCommonParams(
   .addOptionalParam("gas", "Gas limit on the target chain, if the default for the URI's length is too low", "0")
   .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain" | "gas", string>>, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
+    const chainId = parseChainId("chain", args.chain);
+    const id = parseWhole("item", args.item);
     const gasLimit = parseWhole("gas", args.gas);
     const { address, end } = await openBridge(session, "at home");
     const value = await withExplainedErrors(session, () => end.describeFee(chainId, id, gasLimit));

@@ -21,7 +21,8 @@ withRoleParams(
   .addOptionalParam("limit", "New daily limit. It can never be lowered. Set the same limit on the other chain")
   .setAction(async (args: LimitArgs, hre) => {
     const session = await openSession(hre, args);
-    const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
+    const chainId = parseChainId("chain", args.chain);
+    const id = parseWhole("item", args.item);
     const { deploymentFile, address, end } = await openBridge(session);
     const { capacity, available } = await end.inboundLimit(chainId, id);
     session.say(`Daily limit from chain ${chainId}: ${capacity} items, of which ${available} are available now`);

@@ -58,10 +58,11 @@ withRoleParams(task("asset:link", "Permanently links the home chain's item bridg
       );
     }
     const code = await onTarget(session, chainId, args.target, (provider) => provider.getCode(counterpart.address));
-    if (code === "0x")
+    if (code === "0x") {
       throw new TaskError(
         `Chain ${chainId} has no contract at ${counterpart.address}. Check that chain's deployment file.`,
       );
+    }
     const call = { to: address, data: end.interface.encodeFunctionData("link", [chainId, counterpart.address]) };
     return actForRole(
       { session, args, deploymentFile },

@@ -24,8 +24,9 @@ export async function openBridge(session: Session, only?: "at home") {
   if (address === undefined) {
     throw missingApplication(session, "items");
   }
-  if (only && ItemLockbox === undefined)
+  if (only && ItemLockbox === undefined) {
     throw new TaskError(`Run this command on the home chain, not on ${session.network}.`);
+  }
   return { deploymentFile, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
 }
 
@@ -40,8 +41,9 @@ export function onTarget<Result>(
   action: (provider: Provider) => Promise<Result>,
 ): Promise<Result> {
   const named = target ?? networkOf(session, chainId);
-  if (named === undefined)
+  if (named === undefined) {
     throw new TaskError(`No configured network has chain ID ${chainId}. Pass an RPC URL as --target.`);
+  }
   return onOtherChain(session, { key: "target", named, chainId }, action);
 }
 

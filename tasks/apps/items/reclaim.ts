@@ -26,11 +26,12 @@ withCommonParams(
     const { address, end } = await openBridge(session);
     const receipt = isHexString(args.sent, 32) ? await session.provider.getTransactionReceipt(args.sent) : null;
     const sent = receipt && sentIn(receipt, end).find(({ sendId }) => sendId === (args.id ?? sendId));
-    if (!sent)
+    if (!sent) {
       throw new TaskError(
         `--sent ${args.sent}: no matching item transfer was found on ${session.network}. Check the transaction ` +
           "hash, --id and --network.",
       );
+    }
     const { sendId, from, chainId, id, amount } = sent;
     const receiver = args.to === undefined ? from : await session.account("to", args.to);
     const data = end.interface.encodeFunctionData("reclaim", [sendId, from, chainId, id, amount, receiver]);

@@ -44,24 +44,29 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
   .addOptionalParam("wait", "Seconds to wait for the delivery to be acknowledged on this chain", "0")
   .setAction(async (args: SendArgs, hre): Promise<{ readonly id: string; readonly transaction: string }> => {
     const session = await openSession(hre, args);
-    const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
-    const [amount, gasLimit] = [parseItemAmount("amount", args.amount), parseWhole("gas", args.gas)];
-    const [wait, deadline] = [parseWhole("wait", args.wait), await parseDeadline(session, args.deadline)];
+    const chainId = parseChainId("chain", args.chain);
+    const id = parseWhole("item", args.item);
+    const amount = parseItemAmount("amount", args.amount);
+    const gasLimit = parseWhole("gas", args.gas);
+    const wait = parseWhole("wait", args.wait);
+    const deadline = await parseDeadline(session, args.deadline);
     const { address: from } = await session.signer();
     const to = args.to === undefined ? from : await session.account("to", args.to);
     const { deploymentFile, address, end } = await openBridge(session);
     const counterpart = await end.counterpartOn(chainId);
-    if (counterpart === ZeroAddress)
+    if (counterpart === ZeroAddress) {
       throw new TaskError(
         `--chain ${chainId}: the item bridge is not linked to this chain. Link it with asset:link first.`,
       );
+    }
     const { GameAssets } = deploymentFile.contracts;
     const assets = await connect("GameAssets", GameAssets?.address ?? address, session.provider, session.artifacts);
     const free = await (GameAssets ? assets.transferableOf(from, id) : assets.balanceOf(from, id));
-    if (amount > free)
+    if (amount > free) {
       throw new TaskError(
         `--amount: ${from} can bridge at most ${free} of this item. Bound and equipped items cannot be bridged.`,
       );
+    }
     if (args.unchecked !== true) {
       await onTarget(session, chainId, args.target, async (provider) => {
         if ((await isContract(session.provider, to)) && !(await isContract(provider, to))) {
@@ -88,8 +93,9 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
     const [sent] = sentIn(receipt, end);
-    if (sent === undefined)
+    if (sent === undefined) {
       throw new TaskError(`Transaction ${receipt.hash} did not emit an ItemSent event, so no items were bridged.`);
+    }
     session.say(`  track the transfer: npx hardhat qcp:status --network ${session.network} --id ${sent.sendId}`);
     const reclaim = `npx hardhat asset:reclaim --network ${session.network} --sent ${receipt.hash}`;
     if (wait > 0n) await requireArrived(session, reclaim, sent.sendId, Number(wait));

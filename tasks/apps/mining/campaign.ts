@@ -20,7 +20,8 @@ campaignTask(
   )
   .setAction(async (args: CreateArgs, hre): Promise<void> => {
     const { session, token, unit, abi, send } = await openCampaign(hre, args);
-    const [daily, ceiling] = [unit.parse("daily", args.daily), unit.parse("ceiling", args.ceiling)];
+    const daily = unit.parse("daily", args.daily);
+    const ceiling = unit.parse("ceiling", args.ceiling);
     const operator = await session.accountOrSender("operator", args.operator);
     await send(
       `Create a campaign with permanent terms: at most ${unit.show(daily)} per day and ${unit.show(ceiling)} per ` +
@@ -39,7 +40,8 @@ campaignTask("mining:fund", "Funds a rewards campaign with the operator's tokens
   )
   .setAction(async (args: CampaignArgs & Readonly<Record<"amount" | "reserve", string>>, hre): Promise<void> => {
     const { token, unit, abi, send } = await openCampaign(hre, args);
-    const [amount, reserve] = [unit.parse("amount", args.amount), unit.parse("reserve", args.reserve)];
+    const amount = unit.parse("amount", args.amount);
+    const reserve = unit.parse("reserve", args.reserve);
     const what =
       `Fund the campaign with ${unit.show(amount)} of rewards and a reserve of ${unit.show(reserve)}; neither can ` +
       "be taken back";

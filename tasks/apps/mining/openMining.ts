@@ -28,13 +28,20 @@ export async function openMining(session: Session): Promise<ContractTypes["Consu
 /** Connects to the rewards contract and the token of one campaign. */
 export async function openCampaign(hre: HardhatRuntimeEnvironment, args: CampaignArgs) {
   const session = await openSession(hre, args);
-  const [mining, erc20] = [await openMining(session), await openToken(session, args.token)];
-  const [to, token, unit] = [await mining.getAddress(), await erc20.getAddress(), await unitOf(erc20)];
+  const mining = await openMining(session);
+  const erc20 = await openToken(session, args.token);
+  const to = await mining.getAddress();
+  const token = await erc20.getAddress();
+  const unit = await unitOf(erc20);
   return {
-    ...{ session, token, unit, abi: mining.interface },
+    session,
+    token,
+    unit,
+    abi: mining.interface,
     /** Reads the campaign and an account's balances. The account defaults to the sender. */
     async read(holder?: string) {
-      const [account, blockTag] = [holder ?? (await session.signer()).address, session.live ? "latest" : "pending"];
+      const account = holder ?? (await session.signer()).address;
+      const blockTag = session.live ? "latest" : "pending";
       return withExplainedErrors(session, () => mining.settle.staticCall(token, account, { blockTag }));
     },
     /** Submits a call to the rewards contract, first approving it to spend `amount` of the campaign's token. */

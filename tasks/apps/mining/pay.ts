@@ -34,14 +34,18 @@ withCommonParams(
   .setAction(async (args: PayArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const mining = await openMining(session);
-    const [payee, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
+    const payee = await session.account("to", args.to);
+    const amount = parseAmount("amount", args.amount, 18);
     const { bill = STANDING_BILL } = args;
-    if (!isHexString(bill, BILL_BYTES))
+    if (!isHexString(bill, BILL_BYTES)) {
       throw new TaskError(`Invalid --bill ${args.bill}. Expected 0x followed by 32 hex digits.`);
-    if (amount > MAX_PAYMENT)
+    }
+    if (amount > MAX_PAYMENT) {
       throw new TaskError(`--amount ${args.amount} exceeds the maximum payment. Give the amount in COS, not in wei.`);
+    }
     const token = args.token === undefined ? ZeroAddress : await (await openToken(session, args.token)).getAddress();
-    const [commission, paid] = [await mining.commissionOf(token, amount), await mining.paidOf(payee, bill)];
+    const commission = await mining.commissionOf(token, amount);
+    const paid = await mining.paidOf(payee, bill);
     if (paid > 0n && bill !== STANDING_BILL) session.say(`${showCOS(paid)} have been paid for this bill already`);
 
     const to = await mining.getAddress();

@@ -15,10 +15,11 @@ withCommonParams(task("name:give", "Permanently gives an account a subname of a 
     const { names, to } = await openNames(session);
     const name = parseName("name", args.name);
     const [label = "", domain] = labelsOf(name);
-    if (domain === undefined)
+    if (domain === undefined) {
       throw new TaskError(
         `--name ${args.name} is not a subname. Add a name that you own after an @ sign, as in ${label}@dice.`,
       );
+    }
     const holder = await session.account("to", args.to);
     const data = names.interface.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, holder, 0, "0x"]);
     await submit(session, `Give ${name} to ${holder}, who can then set it as their primary name`, { to, data });

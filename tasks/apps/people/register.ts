@@ -28,21 +28,27 @@ withCommonParams(
   .addOptionalParam("to", "Account that will own the name (default: the sender)")
   .setAction(async (args: RegisterArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
-    const [{ names, to }, { cos }] = [await openNames(session), await openCOS(session)];
-    const [name, { address }] = [parseName("name", args.name), await session.signer()];
+    const { names, to } = await openNames(session);
+    const { cos } = await openCOS(session);
+    const name = parseName("name", args.name);
+    const { address } = await session.signer();
     const [label = "", domain] = labelsOf(name);
-    if (domain !== undefined)
+    if (domain !== undefined) {
       throw new TaskError(
         `Cannot register ${args.name} because it is a subname. The owner of ${domain} can create it with name:give.`,
       );
-    if ((await names.addr(nodeOf(name))) !== ZeroAddress)
+    }
+    if ((await names.addr(nodeOf(name))) !== ZeroAddress) {
       throw new TaskError(`The name ${args.name} is already taken. Choose another --name.`);
+    }
     const holder = args.to === undefined ? address : await session.account("to", args.to);
-    const [price, held] = [await names.priceOf(label), await cos.balanceOf(address)];
-    if (held < price)
+    const price = await names.priceOf(label);
+    const held = await cos.balanceOf(address);
+    if (held < price) {
       throw new TaskError(
         `Insufficient COS balance: ${name} costs ${showCOS(price)}, but ${address} has only ${showCOS(held)}.`,
       );
+    }
 
     const secret = hexlify(randomBytes(32));
     const commitment = nameCommitment(label, holder, secret);
@@ -60,10 +66,11 @@ withCommonParams(
  */
 async function waitUntil(session: Session, second: bigint): Promise<void> {
   for (let polls = 0; (await session.time()) <= second; polls++) {
-    if (polls === MAX_POLLS)
+    if (polls === MAX_POLLS) {
       throw new TaskError(
         "Timed out waiting for the chain's time to advance. Run this command again. You have paid only for gas.",
       );
+    }
     await delay(POLL_MS);
   }
 }

@@ -72,7 +72,8 @@ async function sideOf({ session, address }: Pool, deposit: Deposit, token: strin
 /** Returns true if the pool is nearly empty, and its reserves would make the router reject the deposit. */
 function needsPrice([a, b]: Sides, slippage: bigint): boolean {
   if (a.reserve === 0n || b.reserve === 0n) return a.reserve !== b.reserve;
-  const [left, right] = [a.reserve * b.amount, b.reserve * a.amount];
+  const left = a.reserve * b.amount;
+  const right = b.reserve * a.amount;
   const isAccepted = left >= minAmountOut(right, slippage) && right >= minAmountOut(left, slippage);
   return !isAccepted && a.reserve * b.reserve * NEARLY_EMPTY ** 2n <= a.amount * b.amount;
 }

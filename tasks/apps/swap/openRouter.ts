@@ -15,7 +15,8 @@ export const parseSlippage = (percent: string): bigint => parseBps("slippage", p
 /** Connects to the swap router listed in the deployment file. */
 export async function openRouter(session: Session) {
   const { external, contracts } = await loadDeployed(session);
-  const [router, cos] = [external?.SwapRouter?.address, contracts.COSToken?.address];
+  const router = external?.SwapRouter?.address;
+  const cos = contracts.COSToken?.address;
   if (router === undefined || cos === undefined) throw missingApplication(session, "swap");
   return {
     router: new SwapRouter(router, cos, (to, data) => session.provider.call({ to, data })),

@@ -23,11 +23,14 @@ withCommonParams(
     const session = await openSession(hre, args);
     const exchange = await openRouter(session);
     const { router, allow, deadline } = exchange;
-    const [cos, token] = [await openCurrency(session, "COS"), await openCurrency(session, args.token)];
+    const cos = await openCurrency(session, "COS");
+    const token = await openCurrency(session, args.token);
     const slippage = parseSlippage(args.slippage);
-    if (token.address === cos.address)
+    if (token.address === cos.address) {
       throw new TaskError("--token cannot be COS. Set it to the token that is paired with COS in the pool.");
-    const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
+    }
+    const inCos = cos.parse("cos", args.cos);
+    const amount = token.parse("amount", args.amount);
     if (inCos === 0n || amount === 0n) throw new TaskError("--amount and --cos must both be above 0.");
     await setFirstPrice(
       { ...exchange, session, slippage },

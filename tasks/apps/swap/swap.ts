@@ -23,22 +23,26 @@ withCommonParams(task("swap", "Swaps one token for another, routing through COS"
   .setAction(async (args: SwapArgs, hre): Promise<SwapQuote> => {
     const session = await openSession(hre, args);
     const { router, allow, deadline } = await openRouter(session);
-    const [sold, bought] = [await openCurrency(session, args.sell), await openCurrency(session, args.buy)];
+    const sold = await openCurrency(session, args.sell);
+    const bought = await openCurrency(session, args.buy);
     const slippage = parseSlippage(args.slippage);
-    if (sold.address === bought.address)
+    if (sold.address === bought.address) {
       throw new TaskError(`Cannot swap ${args.buy} for itself. Set --buy and --sell to different tokens.`);
+    }
     const quote = await router.quote(sold.address, bought.address, sold.parse("amount", args.amount));
-    if (quote === undefined)
+    if (quote === undefined) {
       throw new TaskError(
         `There are no pools with liquidity between ${args.sell} and ${args.buy}. Add liquidity with swap:pool.`,
       );
+    }
     const { amountIn, amountOut, impactBps } = quote;
     if (amountOut === 0n) throw new TaskError(`--amount ${args.amount} is too small to buy any ${args.buy}.`);
     const impact = `price impact and pool fees are ${formatUnits(impactBps, 2)} %`;
     session.say(`${sold.show(amountIn)} buy ${bought.show(amountOut)}; ${impact}`);
     if (args.quote) return quote;
-    if (impactBps > HIGH_IMPACT_BPS && !args.highImpact)
+    if (impactBps > HIGH_IMPACT_BPS && !args.highImpact) {
       throw new TaskError(`The ${impact}. Swap a smaller amount, or add --high-impact to accept this.`);
+    }
     await allow(sold, amountIn);
     const minOut = minAmountOut(amountOut, slippage);
     const call = router.swap(quote, { minOut, to: (await session.signer()).address, deadline: await deadline() });

@@ -11,8 +11,10 @@ withCommonParams(task("world:collect", "Forwards the world's income to stakers a
   .addOptionalParam("token", "Token to forward: COS, or BNB or another token in which resale fees were paid", "COS")
   .setAction(async (args: CommonArgs & { readonly token: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
-    const [{ world, cos }, { splitter }] = [await openWorld(session), await openRevenue(session)];
-    const [to, token] = [await world.getAddress(), await openCurrency(session, args.token)];
+    const { world, cos } = await openWorld(session);
+    const { splitter } = await openRevenue(session);
+    const to = await world.getAddress();
+    const token = await openCurrency(session, args.token);
     // The World contract always retains one wei of COS.
     const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
     if (income > 0n) {

@@ -14,10 +14,11 @@ withCommonParams(
   const { address } = await session.signer();
   const required = await rollup.BOND();
   const { bond, leavingAt } = await rollup.posterOf(address);
-  if (leavingAt !== 0n)
+  if (leavingAt !== 0n) {
     throw new TaskError(
       `${address} has announced that it is leaving, so it cannot pay a bond. Post from another account.`,
     );
+  }
   if (bond === required) throw new TaskError(`${address} has already paid its bond of ${formatEther(bond)} BNB.`);
   const value = required - bond;
   const data = rollup.interface.encodeFunctionData("payBond");

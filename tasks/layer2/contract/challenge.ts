@@ -86,16 +86,20 @@ async function openRange(
 ): Promise<Range | undefined> {
   const upTo = batch === undefined ? undefined : parseNumber("batch", batch);
   const { number: latest, postedAt, frozen } = await rollup.head();
-  const [window, now] = [await rollup.CHALLENGE_SECONDS(), await session.time()];
-  if (upTo !== undefined && upTo > latest)
+  const window = await rollup.CHALLENGE_SECONDS();
+  const now = await session.time();
+  if (upTo !== undefined && upTo > latest) {
     throw new TaskError(`--batch ${upTo}: this batch does not exist. The latest is batch ${latest}.`);
-  if (frozen)
+  }
+  if (frozen) {
     throw new TaskError("Layer 2 is frozen. Its last batch is final, so fraud proofs are no longer accepted.");
+  }
   const isFinal = (posted: bigint): boolean => posted + window <= now;
   if (latest > 0n && !isFinal(postedAt)) return { latest, upTo, isFinal };
   const since = formatTime(postedAt + window);
-  if (upTo !== undefined)
+  if (upTo !== undefined) {
     throw new TaskError(`--batch ${upTo} has been final since ${since} or earlier, so it can no longer be challenged.`);
+  }
   const why = latest === 0n ? "no batch has been posted" : `the latest batch, ${latest}, has been final since ${since}`;
   session.say(`Nothing can be challenged: ${why}`);
   return undefined;
@@ -138,11 +142,13 @@ function say({ say: tell, network }: Session, reexecuted: Reexecuted, sends: boo
   const { validUpTo, found, transactions, end } = reexecuted;
   if (found === undefined) return tell(`Every batch up to ${validUpTo} is valid (${transactions} transactions)`);
   const { number } = found.batch.batch;
-  if (end === "overtaken")
+  if (end === "overtaken") {
     return tell(`Batch ${number} has been removed, because someone else proved it invalid first`);
-  if (!sends)
+  }
+  if (!sends) {
     tell(
       `Nothing was sent. Run this command on ${network} without --dry-run to submit the fraud proof and earn ` +
         "half of the poster's bond.",
     );
+  }
 }

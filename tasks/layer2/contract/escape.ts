@@ -46,8 +46,9 @@ withCommonParams(
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    if (args.all === true && args.account !== undefined)
+    if (args.all === true && args.account !== undefined) {
       throw new TaskError("Specify either --account or --all, not both.");
+    }
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
@@ -66,10 +67,11 @@ withCommonParams(
       };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
       const { found } = await withExplainedErrors(session, () => reexecution.run());
-      if (found !== undefined)
+      if (found !== undefined) {
         throw new TaskError(
           "Cannot escape while an invalid batch is posted. Prove it invalid with layer2:challenge first.",
         );
+      }
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("The re-execution produced no layer 2 state");
       const sends = args.dryRun !== true;
@@ -79,8 +81,9 @@ withCommonParams(
       const { queue, queueLength } = await contracts.rollup.head();
       const waiting = await deps.store.rollup.entries(deps.rollup, queue, queueLength);
       const entries = await refund(scene, waiting, sends);
-      if (leaves.length + entries.length === 0)
+      if (leaves.length + entries.length === 0) {
         session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
+      }
       return { leaves, entries };
     });
   });
@@ -90,8 +93,9 @@ async function requireEnd(session: Session, { rollup }: RollupContracts): Promis
   const head = await rollup.head();
   if (head.frozen) return;
   const since = await servedAt(head, rollup);
-  if (since === undefined)
+  if (since === undefined) {
     throw new TaskError("Layer 2 has not launched and has accepted no deposits, so there is nothing to recover.");
+  }
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
   throw new TaskError(

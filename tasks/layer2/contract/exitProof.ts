@@ -40,11 +40,12 @@ withSequencer(
     if (evidence === undefined) throw new TaskError(`Leaf ${leaf} is not in a ${at} batch yet. Try again later.`);
     const { batch, hash, siblings } = evidence;
     const canonical = await contracts.rollup.batchHashOf(batch.number);
-    if (canonical !== hash)
+    if (canonical !== hash) {
       throw new TaskError(
         `The sequencer's proof does not match layer 1, where batch ${batch.number} has the hash ${canonical}, ` +
           `not ${hash}.`,
       );
+    }
     session.say(`Leaf ${leaf} of batch ${batch.number}, state root ${batch.state.root}`);
     if (await contracts.vault.isClaimed(leaf)) {
       session.say("  this leaf has already been paid");

@@ -150,8 +150,9 @@ export class Reexecution {
       code === "DATA_UNAVAILABLE" ? ". Use --node to specify a rollup node that has this data or a later state." : "";
     // If the node never started, the RPC URL is more likely wrong than temporarily down, so do not retry.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
-    if (!error.retriable || this.failures > maxRetries)
+    if (!error.retriable || this.failures > maxRetries) {
       return this.fail(new TaskError(`${description}${advice}`, error));
+    }
     if (isRetried) this.plan.say(`  ${description}; trying again`);
   }
 

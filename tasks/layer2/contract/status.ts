@@ -40,10 +40,12 @@ withCommonParams(
     const session = await openSession(hre, args);
     const { rollup, vault } = await openRollup(session);
     const head = await rollup.head();
-    const [window, open] = [await rollup.CHALLENGE_SECONDS(), await rollup.OPEN_SECONDS()];
+    const window = await rollup.CHALLENGE_SECONDS();
+    const open = await rollup.OPEN_SECONDS();
     const since = await servedAt(head, rollup);
     const opensAt = since === undefined ? undefined : since + open;
-    const [ahead, price] = [(await rollup.queueUntil()) / MICROS - (await session.time()), await rollup.depositPrice()];
+    const ahead = (await rollup.queueUntil()) / MICROS - (await session.time());
+    const price = await rollup.depositPrice();
     const backlog = ahead > 0n ? ahead : 0n;
     const waiting = head.queueLength - head.queue;
     const say = session.say;

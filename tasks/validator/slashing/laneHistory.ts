@@ -43,7 +43,8 @@ export class LaneHistory {
    * from there to the next checkpoint or the end of the lane. Returns undefined if the lane ends before `toSeq`.
    */
   async head(toSeq: bigint) {
-    const [{ gateway }, { targetChainId }] = [this.deployment, this.lane];
+    const { gateway } = this.deployment;
+    const { targetChainId } = this.lane;
     const { outSeq } = await gateway.laneState(targetChainId);
     if (toSeq > outSeq) return undefined;
     const index = toSeq / CHECKPOINT_INTERVAL;
@@ -61,7 +62,8 @@ export class LaneHistory {
    * after `ackSeq`.
    */
   async result(ackSeq: bigint) {
-    const [{ gateway }, lane] = [this.deployment, this.lane];
+    const { gateway } = this.deployment;
+    const lane = this.lane;
     if (ackSeq >= (await gateway.laneState(lane.targetChainId)).inSeq) return undefined;
     const checkpoint = checkpointAfter(ackSeq);
     // A checkpoint is taken after a whole batch, so the last one at or before `ackSeq` may already include that batch.
@@ -73,8 +75,10 @@ export class LaneHistory {
     const at = records.findIndex(({ last }) => last > ackSeq);
     if (at < 0) return undefined;
     const seed = resultSeed({
-      ...{ sourceChainId: lane.targetChainId, sourceGateway: lane.targetGateway },
-      ...{ targetChainId: lane.sourceChainId, targetGateway: lane.sourceGateway },
+      sourceChainId: lane.targetChainId,
+      sourceGateway: lane.targetGateway,
+      targetChainId: lane.sourceChainId,
+      targetGateway: lane.sourceGateway,
     });
     const acc = index === 0n ? seed : await gateway.resultCheckpoint(lane.targetChainId, index);
     return resultEvidence(ackSeq, extendAll(acc, records.slice(0, at).map(resultLeaf)), records.slice(at));

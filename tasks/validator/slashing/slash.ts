@@ -38,14 +38,16 @@ withCommonParams(
 
 async function pauseLanes(session: Session): Promise<void> {
   const { registry, address } = await openRegistry(session);
-  if (!(await registry.pauseDue()))
+  if (!(await registry.pauseDue())) {
     throw new TaskError("The automatic pause is not due, so only the guardian can pause lanes now.");
+  }
   const data = registry.interface.encodeFunctionData("pauseLanes");
   await submit(session, "Pause all lanes: a third of the set is slashed", { to: address, data });
 }
 
 async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
-  const [{ registry }, deployment] = [await openRegistry(session), await openDeployment(session)];
+  const { registry } = await openRegistry(session);
+  const deployment = await openDeployment(session);
   const statements = await readStatements(session, deployment, args);
   if (statements.length === 0) throw new TaskError("The evidence is missing. Pass --transaction, --file, or both.");
   const historyOf = await historiesOf(session, deployment);
@@ -82,7 +84,8 @@ async function slash(
   const { address: from } = await session.signer();
   const reasons = new Map<string, string>();
   for await (const proof of proofs) {
-    const [[name], { contract, data }] = [proof, encodeProof(proof)];
+    const [name] = proof;
+    const { contract, data } = encodeProof(proof);
     const recipient = (contract === "slashing" ? slashing : rollup?.certificateSlashing) as BaseContract;
     const call = { to: await recipient.getAddress(), data };
     try {

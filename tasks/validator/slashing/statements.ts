@@ -45,11 +45,12 @@ export async function readStatements(
 async function inputOf(session: Session, chainId: bigint, hash: string, rpc: string | undefined): Promise<string> {
   const read = async (provider: Provider): Promise<string> => {
     const found = isHexString(hash, 32) ? await provider.getTransaction(hash) : null;
-    if (found === null)
+    if (found === null) {
       throw new TaskError(
         `Transaction ${hash} was not found on chain ${chainId}. Check the hash, or set --chain to the chain on which ` +
           "it was sent.",
       );
+    }
     return found.data;
   };
   if (chainId === session.chainId) return read(session.provider);

@@ -30,9 +30,16 @@ async function fixture() {
   const appointedAt = await time.latest();
   await manager.renounceRole(ADMIN_ROLE, deployer!);
   return {
-    ...{ manager, vault, token, appointedAt },
-    ...{ admin: admin!, council: council!, guardian: guardian!, treasurer: treasurer! },
-    ...{ registry: registry!, stranger: stranger! },
+    manager,
+    vault,
+    token,
+    appointedAt,
+    admin: admin!,
+    council: council!,
+    guardian: guardian!,
+    treasurer: treasurer!,
+    registry: registry!,
+    stranger: stranger!,
     grant: manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, stranger!.address, 0]),
     approve: vault.interface.encodeFunctionData("approve", [await token.getAddress(), stranger!.address, 1]),
   };
@@ -94,10 +101,8 @@ describe("CouncilAccessManager", () => {
       await time.increase(DELAY - DAY);
       await manager.connect(treasurer).schedule(vault, approve, 0);
       await time.increase(DAY);
-      const [granting, approving] = [
-        await manager.hashOperation(admin, manager, grant),
-        await manager.hashOperation(treasurer, vault, approve),
-      ];
+      const granting = await manager.hashOperation(admin, manager, grant);
+      const approving = await manager.hashOperation(treasurer, vault, approve);
 
       await expect(manager.connect(council).cancelAll(admin)).to.emit(manager, "AllOperationsCanceled").withArgs(admin);
       expect(await manager.getSchedule(granting)).to.equal(0n);
@@ -139,8 +144,9 @@ describe("CouncilAccessManager", () => {
 
     it("is open to the account itself and to ADMIN, but not to the guardian or a stranger", async () => {
       const { manager, admin, treasurer, guardian, stranger } = await loadFixture(fixture);
-      for (const account of [treasurer, admin])
+      for (const account of [treasurer, admin]) {
         await expect(manager.connect(account).cancelAll(treasurer)).to.emit(manager, "AllOperationsCanceled");
+      }
       for (const account of [guardian, stranger]) {
         await expect(manager.connect(account).cancelAll(treasurer))
           .to.be.revertedWithCustomError(manager, "NotActiveCouncil")
@@ -253,8 +259,9 @@ describe("CouncilAccessManager", () => {
         "NotActiveCouncil",
       );
       await manager.connect(council).revokeGuardian(guardian);
-      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE])
+      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE]) {
         expect((await manager.hasRole(role, guardian)).isMember).to.equal(false);
+      }
     });
 
     it("reaches a guardian that renounced GUARDIAN to keep PAUSER", async () => {
@@ -284,8 +291,9 @@ describe("CouncilAccessManager", () => {
         "AccessManagerUnauthorizedAccount",
       );
       await replace();
-      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE])
+      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE]) {
         expect(await manager.hasRole(role, stranger)).to.deep.equal([true, 0n]);
+      }
       await expect(replace()).to.be.revertedWithCustomError(manager, "NoGuardianToReplace");
     });
   });

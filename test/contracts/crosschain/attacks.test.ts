@@ -390,7 +390,7 @@ describe("Known attacks on the message protocol", () => {
 
     it("records a message to a system contract, a precompile or nobody as failed", async () => {
       const { gateway, manager, remote, wallets } = await load(deployGatewayWithReceiver);
-      const [set] = [await ethers.provider.getCode(await gateway.getAddress())];
+      const set = await ethers.provider.getCode(await gateway.getAddress());
       const targets = [await manager.getAddress(), ZeroAddress, PAYOUT, wallets[0]!.address];
       for (let precompile = 1n; precompile <= 0x11n; precompile++) targets.push(toBeHex(precompile, 20));
       targets.push(toBeHex(0x100n, 20));
@@ -539,7 +539,8 @@ describe("Known attacks on the message protocol", () => {
       };
       for (let gasLimit = 60_000; gasLimit <= 2_200_000; gasLimit += scaled(105_555, 21_111)) await attempt(gasLimit);
       // Then one by one around the lowest gas at which it succeeds.
-      let [low, high] = [60_000, 2_200_000];
+      let low = 60_000;
+      let high = 2_200_000;
       while (high - low > 1) {
         const middle = (low + high) >> 1;
         if (await attempt(middle)) high = middle;

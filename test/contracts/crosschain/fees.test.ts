@@ -212,7 +212,8 @@ describe("Fees", () => {
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       await gateway.sendMessage(TO, "0x01", [soon], { value: feeOf(1n) });
       await gateway.sendMessage(TO, "0x0203", [], { value: feeOf(2n) });
-      const [first, second] = [await payee(), (await ethers.getSigners())[6]!];
+      const first = await payee();
+      const second = (await ethers.getSigners())[6]!;
       remote.deliverBatch(2n, 0b10n, await first.getAddress());
       remote.deliverBatch(3n, 0b1n, await second.getAddress());
       const sent = await acknowledge(fixture, 0);

@@ -359,7 +359,8 @@ describe("Applications over two gateways", function () {
       const { here, there } = chains;
       const { home } = await deployBoth();
       await here.gateway.setFees(there.chainId, { base: 0n, perGas: 1n, perByte: 0n });
-      const [to, { maxGas }] = [await on(there, there.user), await here.gateway.laneState(there.chainId)];
+      const to = await on(there, there.user);
+      const { maxGas } = await here.gateway.laneState(there.chainId);
       for (const [named, gas] of [
         [249_999n, 250_000n],
         [maxGas, maxGas],

@@ -201,7 +201,8 @@ describe("A delivery of which somebody delivered a part", () => {
       fc.asyncProperty(fc.array(part, { minLength: 4, maxLength: 12 }), async (parts) => {
         const { gateway, remote, wallets, receiver } = await load(ten);
         const expected: ResultRecord[] = [];
-        let [inSeq, known] = [0, 0];
+        let inSeq = 0;
+        let known = 0;
         for (const { toSeq, records, from, resultsFrom, payout, ...ends } of parts) {
           const to = Math.min(Math.max(ends.to, from - 1), toSeq);
           const resultsTo = Math.min(Math.max(ends.resultsTo, resultsFrom), records);
@@ -219,7 +220,8 @@ describe("A delivery of which somebody delivered a part", () => {
           const resultsAfter =
             whole.results.length === 0 ? [] : remote.results.slice(resultsTo, records).map(resultLeaf);
           const packed = encodeDelivery({ ...whole, resultsAfter, payout });
-          const [brings, replays] = [to >= from, resultsTo > resultsFrom];
+          const brings = to >= from;
+          const replays = resultsTo > resultsFrom;
           const fits = (!brings || from <= inSeq + 1) && (!replays || resultsFrom <= known);
           const news = (brings && to > inSeq) || (replays && resultsTo > known);
           if (!fits || !news) {
@@ -228,7 +230,8 @@ describe("A delivery of which somebody delivered a part", () => {
           }
           await gateway.deliver(packed);
           if (brings && to > inSeq) {
-            const [first, last] = [BigInt(inSeq) + 1n, BigInt(to)];
+            const first = BigInt(inSeq) + 1n;
+            const last = BigInt(to);
             expected.push({ first, last, failures: failuresOf(first, last), payout });
             inSeq = to;
           }

@@ -612,7 +612,8 @@ describe("Quorum", () => {
         await gateway.restoreEpoch(await nextRotation(epoch, restored));
         await time.increase(5n * DAY);
         remote.epoch = epoch;
-        const [delivery, own] = [remote.delivery(restored), await nextRotation(epoch + 1n, mixed(0, 4))];
+        const delivery = remote.delivery(restored);
+        const own = await nextRotation(epoch + 1n, mixed(0, 4));
         const { signers, signatures } = signed(rotationDigest(own, target));
         const forged = encodeDelivery({ ...delivery, ...signed(headerDigest(delivery.header, target)) });
         for (const attempt of [() => gateway.rotate(own, signers, signatures), () => gateway.deliver(forged)]) {

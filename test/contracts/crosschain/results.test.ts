@@ -25,8 +25,9 @@ const TO = onRemote("0x1111111111111111111111111111111111111111");
 /** Ten messages sent, the even ones reclaimable. */
 async function ten(): Promise<GatewayFixture> {
   const fixture = await load(deployGateway);
-  for (let seq = 1; seq <= 10; seq++)
+  for (let seq = 1; seq <= 10; seq++) {
     await fixture.gateway.sendMessage(TO, "0x", [ATTRIBUTE.reclaimable(seq % 2 === 0)]);
+  }
   return fixture;
 }
 

@@ -252,7 +252,8 @@ describe("QCP vectors", () => {
   it("of ERC-7930 addresses are read as OpenZeppelin reads them, unless anything follows", async () => {
     const example = vectors.addresses[0]?.encoded as string;
     const changed = Array.from({ length: dataLength(example) }, (_, index) => {
-      const [before, after] = [example.slice(0, 2 + 2 * index), example.slice(4 + 2 * index)];
+      const before = example.slice(0, 2 + 2 * index);
+      const after = example.slice(4 + 2 * index);
       return ["00", "01", "14", "21", "ff"].map((byte) => `${before}${byte}${after}`);
     });
     const cut = Array.from({ length: dataLength(example) }, (_, length) => dataSlice(example, 0, length));

@@ -99,7 +99,9 @@ describe("GameCall", () => {
   it("passes on the call exactly as Solidity encodes it", async () => {
     const { call, rules } = await responding("0x");
     await rules.setBehaviour(BEHAVIOUR.Echo);
-    const [setup, state, move] = [bytes(33), bytes(256), bytes(7)];
+    const setup = bytes(33);
+    const state = bytes(256);
+    const move = bytes(7);
     expect(await call.start(rules, setup, 3)).to.deep.equal([true, IGAME.encodeFunctionData("start", [setup, 3])]);
     const play = IGAME.encodeFunctionData("play", [state, 2, move]);
     expect(await call.play(rules, state, 2, move)).to.deep.equal([true, play]);

@@ -172,7 +172,8 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, alice, players, assets, sword } = fixture;
       await define(fixture);
-      const [sessionId, helper] = [await settle(fixture), players[5]!];
+      const sessionId = await settle(fixture);
+      const helper = players[5]!;
       await expect(quests.connect(alice).claimQuest(1, helper, [sessionId]))
         .to.be.revertedWithCustomError(quests, "SessionNotCounted")
         .withArgs(sessionId, helper);
@@ -259,7 +260,8 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, alice } = fixture;
       await define(fixture, { played: 2 });
-      const [first, second] = [await settle(fixture), await settle(fixture)];
+      const first = await settle(fixture);
+      const second = await settle(fixture);
       for (const [ids, current, previous] of [
         [Array<bigint>(100).fill(first), first, first],
         [[second, first], first, second],
@@ -279,7 +281,8 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, alice, bob } = fixture;
       await define(fixture, { played: 2, won: 1 });
-      const [draw, lost] = [await settle(fixture, [5_000, 5_000]), await settle(fixture)];
+      const draw = await settle(fixture, [5_000, 5_000]);
+      const lost = await settle(fixture);
       await expect(quests.connect(bob).claimQuest(1, bob, [lost]))
         .to.be.revertedWithCustomError(quests, "QuestNotFulfilled")
         .withArgs(1, 1);
@@ -453,7 +456,8 @@ describe("GameQuests", () => {
     it("keeps what the rules say of each player, with the session's time, whoever calls and however often", async () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob } = fixture;
-      const [first, second] = [await settle(fixture, [0, 10_000]), await settle(fixture, [9_999, 1])];
+      const first = await settle(fixture, [0, 10_000]);
+      const second = await settle(fixture, [9_999, 1]);
       await expect(quests.recordAchievements(first, bob))
         .to.emit(quests, "AchievementsEarned")
         .withArgs(1, bob, 10_000, first);
@@ -462,7 +466,8 @@ describe("GameQuests", () => {
         .withArgs(1, bob, 1, second);
       expect(await quests.achievementsOf(1, bob)).to.equal(10_001);
       expect(await quests.achievementsOf(1, alice)).to.equal(0);
-      const [{ endedAt }, later] = [await engine.sessionOf(first), await engine.sessionOf(second)];
+      const { endedAt } = await engine.sessionOf(first);
+      const later = await engine.sessionOf(second);
       // 10,000 is 0b10011100010000.
       expect(await quests.earnedAt(1, bob, 4)).to.equal(endedAt);
       expect(await quests.earnedAt(1, bob, 13)).to.equal(endedAt);
@@ -477,7 +482,8 @@ describe("GameQuests", () => {
     it("keeps the later time where an achievement is reached again, whichever was recorded first", async () => {
       const fixture = await loaded();
       const { quests, engine, bob } = fixture;
-      const [first, second] = [await settle(fixture), await settle(fixture)];
+      const first = await settle(fixture);
+      const second = await settle(fixture);
       await quests.recordAchievements(second, bob);
       await quests.recordAchievements(first, bob);
       expect(await quests.earnedAt(1, bob, 4)).to.equal((await engine.sessionOf(second)).endedAt);

@@ -274,10 +274,11 @@ describe("GameRegistry", () => {
       );
       await expect(registry.reinstate(1)).to.emit(registry, "GameReinstated").withArgs(1, false);
       expect(await registry.gameOf(1)).to.deep.equal(before);
-      for (const gameId of [1, 2])
+      for (const gameId of [1, 2]) {
         await expect(registry.reinstate(gameId))
           .to.be.revertedWithCustomError(registry, "GameNotReinstatable")
           .withArgs(gameId);
+      }
     });
 
     for (const steps of [

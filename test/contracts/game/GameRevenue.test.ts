@@ -119,7 +119,8 @@ describe("the life of a game's stakes", () => {
     const fixture = await loaded();
     const { engine, splitter, nodes, pledges, developer, treasury, alice, bob, players, gold } = fixture;
     // One staker in each pool, before and after.
-    const [node, pledge] = [await begin(nodes, players[5]!), await begin(pledges, players[6]!)];
+    const node = await begin(nodes, players[5]!);
+    const pledge = await begin(pledges, players[6]!);
     const stake = STAKE * 1_000_000n;
     const epoch = (await now()) / EPOCH;
     const sessionId = await play(fixture, { token: gold, stake });

@@ -13,7 +13,8 @@ import { Random } from "../../support/random";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
 const GAME = 7n;
-const [GIANT, TWINS] = [1n, 2n];
+const GIANT = 1n;
+const TWINS = 2n;
 
 const byte = (value: number): string => toBeHex(value, 1);
 const item = (number: bigint, gameId = GAME): bigint =>
@@ -36,8 +37,9 @@ async function deployed(): Promise<Heist> {
 
 /** Sends a thief of each player to the present safe. */
 async function round(rules: Heist, state: string, places: readonly number[], salt = ZeroHash): Promise<string> {
-  for (const [at, place] of places.entries())
+  for (const [at, place] of places.entries()) {
     state = await rules.play(state, at, sealOf(state, at, opening(place, salt)));
+  }
   for (const [at, place] of places.entries()) state = await rules.play(state, at, opening(place, salt));
   return state;
 }
@@ -78,7 +80,8 @@ describe("Heist", () => {
   });
 
   it("ends above 14, and in a draw if all safes are tied", async () => {
-    let [won, tied] = [fresh, fresh];
+    let won = fresh;
+    let tied = fresh;
     for (let place = 0; place < 7; place++) {
       if (!(await rules.outcome(won)).over) won = await round(rules, won, [(place + 1) % 7, place]);
       tied = await round(rules, tied, [place, place]);
@@ -92,8 +95,9 @@ describe("Heist", () => {
 
   it("is won by the second player above 14", async () => {
     let state = fresh;
-    for (let place = 0; place < 6 && !(await rules.outcome(state)).over; place++)
+    for (let place = 0; place < 6 && !(await rules.outcome(state)).over; place++) {
       state = await round(rules, state, [place, place + 1]);
+    }
     expect(await rules.outcome(state)).to.deep.equal([true, [0n, 10_000n]]);
   });
 
@@ -114,10 +118,11 @@ describe("Heist", () => {
     for (const place of [3, 7]) {
       const seal = sealOf(state, 0, opening(place));
       const committed = await rules.play(state, 0, seal);
-      for (const player of [0, 2])
+      for (const player of [0, 2]) {
         await expect(rules.play(committed, player, seal))
           .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
           .withArgs(player, 1);
+      }
       for (const player of [0, 1]) await illegal(await rules.play(committed, 1, seal), player, opening(place));
     }
   });
@@ -137,13 +142,15 @@ describe("Heist", () => {
       put(fresh, 3, 1), // opened without commitments
       put(put(sealed, 3, 1), 8, 1), // both open
       put(sealed, 8, 9), // no such thief
-    ])
+    ]) {
       await expect(rules.turn(bad), bad).to.be.revertedWithCustomError(ERRORS, "IllegalState").withArgs(bad);
+    }
   });
 
   it("lets each crew win 42 to 58 % between simple programs, within its gas [gas]", async () => {
     const local = await rulesOfCode(withGameId((await artifacts.readArtifact("Heist")).deployedBytecode, GAME));
-    const [dice, GAMES] = [new Random(36), 400];
+    const dice = new Random(36);
+    const GAMES = 400;
     const random = (): number => dice.below(2 ** 32) / 2 ** 32;
     const secrets = { keep: async () => undefined, find: async () => undefined };
     let heaviest = 0n;

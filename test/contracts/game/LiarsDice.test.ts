@@ -252,8 +252,9 @@ describe("LiarsDice", () => {
 
     it("reverts for a commitment of 0 or of another length", async () => {
       const rules = await loadFixture(deployed);
-      for (const bad of [ZeroHash, "0x00", "0x0101", `0x${"11".repeat(33)}`])
+      for (const bad of [ZeroHash, "0x00", "0x0101", `0x${"11".repeat(33)}`]) {
         await illegal(rules, new Model(2, 1), 0, bad);
+      }
     });
 
     it("reverts for an image that was not committed to", async () => {
@@ -282,8 +283,9 @@ describe("LiarsDice", () => {
     it("reverts for a bid that is none, or no higher, or more than there are dice", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(2, 2));
-      for (const bad of ["0x00", "0x01", "0x010101", "0x0001", "0x0100", "0x0107", "0x0501"])
+      for (const bad of ["0x00", "0x01", "0x010101", "0x0001", "0x0100", "0x0107", "0x0501"]) {
         await illegal(rules, model, 0, bad);
+      }
       model.raise(2, 3);
       for (const bad of ["0x01", "0x0203", "0x0202", "0x0106", "0x0501", "0x0307"]) await illegal(rules, model, 1, bad);
       for (const good of ["0x0204", "0x0301", "0x0406"]) await rules.play(model.encode(), 1, good);
@@ -340,8 +342,9 @@ describe("LiarsDice", () => {
 
   it("lets one of two resign in any phase, also out of turn", async () => {
     const rules = await loadFixture(deployed);
-    for (const model of [new Model(2, 2), toBids(new Model(2, 2))])
+    for (const model of [new Model(2, 2), toBids(new Model(2, 2))]) {
       expect(await rules.outcome(await rules.play(model.encode(), 1, "0x"))).to.deep.equal([true, [10_000n, 0n]]);
+    }
   });
 
   it("lets one of three resign only in place of a bid, and then voids the round", async () => {
@@ -349,8 +352,9 @@ describe("LiarsDice", () => {
     const model = new Model(3, 2);
     await illegal(rules, model, 0, "0x");
     const before = toBids(model).encode();
-    for (const other of [1, 3])
+    for (const other of [1, 3]) {
       await expect(rules.play(before, other, "0x")).to.be.revertedWithCustomError(ERRORS, "NotYourTurn");
+    }
     model.expire();
     expect(await rules.play(before, 0, "0x")).to.equal(model.encode());
     await expect(rules.play(model.encode(), 0, "0x")).to.be.revertedWithCustomError(ERRORS, "NotYourTurn");

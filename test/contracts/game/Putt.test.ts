@@ -79,14 +79,16 @@ describe("Putt", () => {
       const sunk = await putt.play(stateOf({ hole, cupRow: 7 }), 0, shotOf(UP, 0.2));
       expect([await putt.score(sunk), await putt.turn(sunk)]).to.deep.equal([800n, 0n]);
       expect(await putt.outcome(sunk)).to.deep.equal([hole === 4, [10_000n]]);
-      for (const move of ["0x01", "0x0001"])
+      for (const move of ["0x01", "0x0001"]) {
         await expect(putt.play(sunk, 0, move)).to.be.revertedWithCustomError(
           putt,
           hole === 4 ? "GameIsOver" : "IllegalMove",
         );
+      }
       if (hole < 4) kinds.push(kindsIn(await putt.play(sunk, 0, NEXT_HOLE)));
     }
-    const [dry, wet] = ["grass,sand,wall", "grass,sand,wall,water"];
+    const dry = "grass,sand,wall";
+    const wet = "grass,sand,wall,water";
     expect(kinds).to.deep.equal(["grass,wall", dry, wet, dry, wet]);
   });
 
@@ -95,19 +97,23 @@ describe("Putt", () => {
     await expect(putt.start("0x", 2)).to.be.revertedWithCustomError(putt, "PlayersOutOfRange");
     await expect(putt.play(state, 1, "0x0001")).to.be.revertedWithCustomError(putt, "NotYourTurn");
     await expect(putt.score(state.slice(0, -2))).to.be.revertedWithCustomError(putt, "IllegalState");
-    for (const move of ["0x00", "0x000000", "0x7f01", "0x8000"])
+    for (const move of ["0x00", "0x000000", "0x7f01", "0x8000"]) {
       await expect(putt.play(state, 0, move)).to.be.revertedWithCustomError(putt, "IllegalMove");
-    for (const ended of [await putt.play(state, 0, "0x"), await putt.expire(state)])
+    }
+    for (const ended of [await putt.play(state, 0, "0x"), await putt.expire(state)]) {
       await expect(putt.expire(ended)).to.be.revertedWithCustomError(putt, "GameIsOver");
+    }
   });
 
   it("keeps the ball on the course and out of walls, within its gas [gas]", async () => {
-    const [random, heaviest] = [new Random(64), { used: 0n }];
+    const random = new Random(64);
+    const heaviest = { used: 0n };
     await rules.play(getBytes(stateOf({})), 0n, shotOf(-2.1, 1), heaviest);
     for (let seed = 0; seed < scaled(3, 10); seed++) {
       let state = await rules.start(Uint8Array.of(seed), 1n);
       for (let moves = 1; !(await rules.outcome(state, 1n)).over; moves++) {
-        const [{ phase }, meter] = [readPutt(state), { used: 0n }];
+        const { phase } = readPutt(state);
+        const meter = { used: 0n };
         const move = phase === "sunk" || phase === "missed" ? NEXT_HOLE : shotOf(random.below(628) / 100, 1);
         state = await rules.play(state, 0n, move, meter);
         const view = readPutt(state);

@@ -120,8 +120,9 @@ describe("RockPaperScissors", () => {
   it("lets either player resign by an empty move, and no stranger", async () => {
     const rules = await loadFixture(deployed);
     const state = encode(fresh(3));
-    for (const player of [0, 1])
+    for (const player of [0, 1]) {
       expect(await rules.play(state, player, "0x")).to.equal(encode({ ...fresh(3), late: [player] }));
+    }
     await expect(rules.play(state, 2, "0x"))
       .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
       .withArgs(2, MaxUint256);

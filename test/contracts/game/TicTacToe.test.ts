@@ -48,8 +48,9 @@ describe("TicTacToe", () => {
 
     it("lets either player resign by an empty move, and no stranger", async () => {
       const rules = await loadFixture(deployed);
-      for (const late of [0, 1] as const)
+      for (const late of [0, 1] as const) {
         expect(await rules.play("0x000000", late, "0x")).to.equal(encode({ ...EMPTY, late }));
+      }
       await expect(rules.play("0x000000", 2, "0x"))
         .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
         .withArgs(2, 0);

@@ -15,8 +15,10 @@ import {
   somebody,
 } from "../../support/layer2/vault";
 
-const [alice, bob] = [somebody(0), somebody(1)];
-const [GAME_LEAF, SESSION] = [5, 6];
+const alice = somebody(0);
+const bob = somebody(1);
+const GAME_LEAF = 5;
+const SESSION = 6;
 
 /** A quest for one win, and a session on layer 2 that bob has won in the second of its definition. */
 async function played() {
@@ -40,8 +42,12 @@ async function played() {
   await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER }, 0n]);
   const { opening } = bankOf.ledger.committedLeaf(SESSION) as SessionLeaf;
   const seatOf = (seat: number) => ({
-    ...{ batch: bankOf.layer2.latest.batch, seat, session: bankOf.proof(SESSION), game: bankOf.proof(GAME_LEAF) },
-    ...{ balance: bankOf.proof(2 * seat + 2), account: bankOf.proof(2 * seat + 1) },
+    batch: bankOf.layer2.latest.batch,
+    seat,
+    session: bankOf.proof(SESSION),
+    game: bankOf.proof(GAME_LEAF),
+    balance: bankOf.proof(2 * seat + 2),
+    account: bankOf.proof(2 * seat + 1),
   });
   const running = seatOf(1);
   await quests.defineQuest(terms);

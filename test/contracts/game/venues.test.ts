@@ -12,15 +12,15 @@ import { scriptedResult } from "../../support/layer2/vault";
 import { Bout, deployChannels } from "../../support/contracts/stateChannels";
 
 const TIMES = { moveSeconds: 7_200, lifeSeconds: 720_000 };
-const [GAME, CALL_GAS] = [2n, 1_000_000];
-const [WIN, UNLAWFUL] = [
-  [10_000, 0],
-  [10_000, 1],
-];
+const GAME = 2n;
+const CALL_GAS = 1_000_000;
+const WIN = [10_000, 0];
+const UNLAWFUL = [10_000, 1];
 
 /** Engine and channels, each with the scripted rules as a game without rake. */
 async function venues() {
-  const [games, channels] = [await deployGames(), await deployChannels()];
+  const games = await deployGames();
+  const channels = await deployChannels();
   for (const { registry } of [games, channels]) await registry.registerGame(games.rules, 0, CALL_GAS, "", 0);
   return { games, channels };
 }
@@ -57,7 +57,8 @@ function callRules(call: RulesCall): RulesResult {
 
 function onLayer2(state: string, seconds: number): readonly bigint[] {
   const ledger = new Ledger(crypto);
-  const [alice, bob] = [player(0), player(1)];
+  const alice = player(0);
+  const bob = player(1);
   const entries: L1QueueEntry[] = [alice, bob].map(({ address: to }) => ({
     kind: "Deposit",
     queuedAt: TIME,
@@ -108,10 +109,8 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
 }
 
 describe("A game that its players leave, in the engine, in a channel and on layer 2", () => {
-  const [returned, won] = [
-    [STAKE, STAKE],
-    [2n * STAKE, 0n],
-  ];
+  const returned = [STAKE, STAKE];
+  const won = [2n * STAKE, 0n];
   for (const [title, state, payouts] of [
     ["returns the stakes if the outcome reverts", scripted("revert", "finish", WIN), returned],
     ["returns the stakes if the shares are not whole", scripted("finish", "finish", UNLAWFUL), returned],

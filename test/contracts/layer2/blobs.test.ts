@@ -141,9 +141,16 @@ describe("Rollup by blobs", () => {
       const { timestamp } = (await ethers.provider.getBlock(receipt.blockNumber))!;
       const { state, time, queueTime } = draft;
       const batch = {
-        ...{ number: posted.batch.number + 1n, parent: posted.hash, state: structOf(state), time, queueTime },
-        ...{ postedAt: BigInt(timestamp), blockNumber: BigInt(receipt.blockNumber) },
-        ...{ poster: await sequencer.getAddress(), mode: 1, segments: 64 * blobs },
+        number: posted.batch.number + 1n,
+        parent: posted.hash,
+        state: structOf(state),
+        time,
+        queueTime,
+        postedAt: BigInt(timestamp),
+        blockNumber: BigInt(receipt.blockNumber),
+        poster: await sequencer.getAddress(),
+        mode: 1,
+        segments: 64 * blobs,
         data: keccak256(concat(Array.from({ length: blobs }, () => opening.versionedHashes[0]!))),
       };
       await expect(sent).to.emit(rollup, "BatchPosted").withArgs(batch.number, hashOf(batch));

@@ -288,7 +288,8 @@ describe("slashing of certifiers", () => {
   it("spares the signers of batches that a freeze discarded, but not of those rolled back before [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { rollup, layer2, posted, above } = fixture;
-    const [third, fourth] = [await layer2.run(EMPTY), await layer2.run(EMPTY)];
+    const third = await layer2.run(EMPTY);
+    const fourth = await layer2.run(EMPTY);
     await prove(fixture);
     await resume(fixture, posted);
     const final = await layer2.run(EMPTY);

@@ -232,7 +232,7 @@ describe("proving fraud", () => {
       .to.be.revertedWithCustomError(rollup, "NotCanonical")
       .withArgs(1, there.hash);
     // Signatures are valid for one rollup: elsewhere they have no effect.
-    const [transfer] = [bodyOf(layer2, 0, [ALICE.key, TRANSFER, 0n])];
+    const transfer = bodyOf(layer2, 0, [ALICE.key, TRANSFER, 0n]);
     await foreign.deposit(0, 1_000n);
     await foreign.deposit(1, 1_000n);
     foreign.forgetFrom(there);
@@ -399,8 +399,9 @@ describe("proving fraud", () => {
     const { postedAt } = honest.batch;
     for (let day = 1n; ; day++) {
       await time.increaseTo(postedAt + day * DAY - DAY / 2n);
-      if ((await rollup.posterOf(sequencer)).bond === 0n)
+      if ((await rollup.posterOf(sequencer)).bond === 0n) {
         await rollup.connect(sequencer).payBond({ value: PARAMS.bond });
+      }
       const posted = await layer2.post(Layer2.lie(await layer2.draft([Uint8Array.of(0)]), 0));
       await commit(played, posted, 0);
       await time.setNextBlockTimestamp(postedAt + day * DAY);

@@ -29,14 +29,25 @@ import { deployVerifier, verifierCall } from "../../support/layer2/verifierCall"
 
 /** Number of new leaves for each kind that needs any. */
 const TAKES: Readonly<Partial<Record<Part, number>>> = {
-  ...{ Deposit: 2, ItemDeposit: 2, Allow: 2, ListGame: 1, ListItem: 1 },
-  ...{ TransferToNew: 2, OpenBalance: 1, Withdraw: 1, ItemMint: 1, ItemWithdraw: 1, SessionOpen: 1, CollectFees: 1 },
+  Deposit: 2,
+  ItemDeposit: 2,
+  Allow: 2,
+  ListGame: 1,
+  ListItem: 1,
+  TransferToNew: 2,
+  OpenBalance: 1,
+  Withdraw: 1,
+  ItemMint: 1,
+  ItemWithdraw: 1,
+  SessionOpen: 1,
+  CollectFees: 1,
 };
 const PARTS: readonly Part[] = [...PLAIN_ENTRIES, ...TRANSACTION_KINDS];
 
 const QUEUE = 7n;
 const FUNDS = 1_000n;
-const [ALICE, BOB] = [player(0), player(1)];
+const ALICE = player(0);
+const BOB = player(1);
 
 async function deployHeavyRules() {
   for (const { address, code } of Object.values(HEAVY_RULES)) {

@@ -27,7 +27,8 @@ describe("halts of moves", () => {
     await time.setNextBlockTimestamp(now + 2n);
     await rejected(min + 2n, min + 2n + 30n * DAY + 1n, min + 2n);
     await time.setNextBlockTimestamp(now + 3n);
-    const [from, to] = [min + 3n, min + 3n + 30n * DAY];
+    const from = min + 3n;
+    const to = min + 3n + 30n * DAY;
     await expect(rollup.setMovesHalt(from, to)).to.emit(rollup, "MovesHaltSet").withArgs(from, to);
     // A day between two halts, in which games go on.
     const next = to + DAY;

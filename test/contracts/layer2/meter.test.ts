@@ -83,8 +83,9 @@ describe("the meter of the ledger [gas]", () => {
       const fields = Object.entries(TRANSACTIONS[kind].fields);
       const names = fields.filter(([name, wire]) => wire === "u32" && !name.endsWith("Seconds")).map(([name]) => name);
       // A forced transaction has more bytes than a signed one.
-      for (const long of [names, ...(names.length > 1 ? names.map((name) => [name]) : [])])
+      for (const long of [names, ...(names.length > 1 ? names.map((name) => [name]) : [])]) {
         cases.push([`Forced${kind}`, long]);
+      }
     }
     for (const [part, long] of cases) {
       const bytes = dataLength(await verify(heavySegment([part], 1, undefined, undefined, long)));

@@ -219,7 +219,8 @@ describe("Lockbox", function () {
       const { lockbox, remote, homeGateway, remoteGateway, pauser, bob } = await loadFixture(bridged);
       await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 100n, window: 1_000n });
       const send = (amount: bigint) => sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), amount));
-      const [large, small] = [await send(101n), await send(100n)];
+      const large = await send(101n);
+      const small = await send(100n);
       await remoteGateway.deliver(large, homeGateway);
       await remoteGateway.deliver(small, homeGateway);
       expect(await remoteGateway.statusOf(large)).to.equal(STATUS.failedFinal);
@@ -287,11 +288,21 @@ describe("Lockbox", function () {
       expect(new Set(mutators)).to.deep.equal(
         new Set([
           "receiveMessage",
-          ...["qcpExchange", "qcpExchangeWith", "qcpExchangeWithPermit", "qcpReclaim"],
-          ...["setInboundLimit", "pause", "unpause"],
-          ...["grantRole", "revokeRole", "renounceRole"],
-          ...["beginDefaultAdminTransfer", "cancelDefaultAdminTransfer", "acceptDefaultAdminTransfer"],
-          ...["changeDefaultAdminDelay", "rollbackDefaultAdminDelay"],
+          "qcpExchange",
+          "qcpExchangeWith",
+          "qcpExchangeWithPermit",
+          "qcpReclaim",
+          "setInboundLimit",
+          "pause",
+          "unpause",
+          "grantRole",
+          "revokeRole",
+          "renounceRole",
+          "beginDefaultAdminTransfer",
+          "cancelDefaultAdminTransfer",
+          "acceptDefaultAdminTransfer",
+          "changeDefaultAdminDelay",
+          "rollbackDefaultAdminDelay",
         ]),
       );
     });
@@ -305,7 +316,7 @@ describe("Lockbox", function () {
       );
     });
 
-    for (const name of ["lockbox", "remote"] as const)
+    for (const name of ["lockbox", "remote"] as const) {
       it(`cannot be stopped at the ${name} end once nobody could reverse it [QSC-12]`, async function () {
         const { admin, pauser, linker, bob, [name]: end } = await loadFixture(bridged);
         const chain = name === "remote" ? HOME : REMOTE;
@@ -314,8 +325,9 @@ describe("Lockbox", function () {
         const expectRefusals = async () => {
           // A shorter window makes this a delayed change, which must not get around the rule.
           const closeLater = () => end.connect(linker).setInboundLimit(chain, { capacity: 0n, window: 1n });
-          for (const stop of [lower, () => lower(linker), closeLater])
+          for (const stop of [lower, () => lower(linker), closeLater]) {
             await expect(stop()).to.be.revertedWithCustomError(end, "AdminRenounced");
+          }
         };
         await end.connect(admin).beginDefaultAdminTransfer(bob);
         await end.connect(pauser).setInboundLimit(chain, { ...UNLIMITED, window: 2n });
@@ -329,6 +341,7 @@ describe("Lockbox", function () {
         await expectRefusals();
         await expect(end.connect(pauser).pause()).to.be.revertedWithCustomError(end, "AdminRenounced");
       });
+    }
 
     it("keep their admin until every scheduled limit is in effect, even if the delay falls [QSC-12]", async function () {
       const { admin, linker, bob, remote } = await loadFixture(bridged);

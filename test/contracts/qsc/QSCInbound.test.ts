@@ -223,7 +223,8 @@ describe("QSC inbound limit", function () {
     const { home, remote, homeGateway, remoteGateway, pauser, alice, bob } = await loadFixture(limited);
     await home.connect(pauser).setInboundLimit(REMOTE, { capacity: 0n, window: 1n });
     const send = (amount: bigint) => sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), amount));
-    const [large, small] = [await send(CAPACITY + 1n), await send(CAPACITY)];
+    const large = await send(CAPACITY + 1n);
+    const small = await send(CAPACITY);
     await homeGateway.deliver(large, remoteGateway);
     await homeGateway.deliver(small, remoteGateway);
     expect(await homeGateway.statusOf(large)).to.equal(STATUS.failedFinal);
@@ -311,7 +312,8 @@ class Model {
   }
 
   private reduce(): void {
-    let [a, b] = [this.numerator, this.denominator];
+    let a = this.numerator;
+    let b = this.denominator;
     while (b !== 0n) [a, b] = [b, a % b];
     this.numerator /= a;
     this.denominator /= a;

@@ -273,8 +273,9 @@ describe("COSStaking", () => {
       await pool.sync();
       let split = 0n;
       for (let position = 1n; position <= 11n; position++) {
-        if ((await pool.earningPeriodOf(position)).owner === (await bob.getAddress()))
+        if ((await pool.earningPeriodOf(position)).owner === (await bob.getAddress())) {
           split += await pool.rewardOf(position);
+        }
       }
       const whole = await pool.rewardOf(1);
       expect((await pool.earningPeriodOf(1)).owner).to.equal(await alice.getAddress());
@@ -333,7 +334,9 @@ describe("COSStaking", () => {
       await pool.connect(bob).leave(2);
       expect([await pool.totalEarning(), await pool.paidRate()]).to.deep.equal([0n, 0n]);
       // Bob's seconds with one, two and no other pledge.
-      const [one, two, none] = [3n, 90n * DAY - 2n, 110n * DAY - 3n];
+      const one = 3n;
+      const two = 90n * DAY - 2n;
+      const none = 110n * DAY - 3n;
       const shared = (half(2n * AMOUNT) * one * 10_000n) / 23_698n + (half(3n * AMOUNT) * two * 10_000n) / 37_396n;
       expect(await pool.rewardOf(2)).to.be.closeTo(shared + half(AMOUNT) * none, 5n);
     });

@@ -75,7 +75,9 @@ describe("A node's life", () => {
     expect(await pool.rewardRate()).to.equal(0);
     expect(await ethers.provider.getBalance(pool)).to.equal(0);
     expect(await ethers.provider.getBalance(purse)).to.equal(2n * PRICE[0] + PRICE[1]);
-    const [emitted, paid, undistributed] = [await pool.emitted(), await pool.paid(), await pool.undistributed()];
+    const emitted = await pool.emitted();
+    const paid = await pool.paid();
+    const undistributed = await pool.undistributed();
     expect(emitted + undistributed).to.equal(COS_PER_SECOND * funded);
     expect(await cos.balanceOf(pool)).to.equal(undistributed + emitted - paid);
     expect(emitted - paid).to.be.at.most(5n);

@@ -7,7 +7,8 @@ import { BNB, EPOCH, POOL, at, deploySplitterOverPools, startOf, type Shares } f
 const GAME = id("tic-tac-toe");
 const SALE = parseEther("1000");
 /** Parts of a sale: 12 % for the nodes and 8 % for the pledges, by the fixture's 60 %. */
-const [NODES, PLEDGES] = [parseEther("120"), parseEther("80")];
+const NODES = parseEther("120");
+const PLEDGES = parseEther("80");
 const RECEIVER = "0x2000000000000000000000000000000000000002";
 /** Maximum rounding loss of one claim in smallest units: weights and streams here are small. */
 const DUST = 2n;

@@ -115,7 +115,8 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await pledge(pool, fixture.alice);
       await at(later);
       // The undistributed amount does not count. One wei less than needed for another day of 1 COS a second is too little.
-      const [undistributed, keeping] = [await pool.undistributed(), RATE * DAY];
+      const undistributed = await pool.undistributed();
+      const keeping = RATE * DAY;
       expect(undistributed).to.be.above(0);
       await expect(fund(fixture, pool, keeping - 1n, end + DAY))
         .to.be.revertedWithCustomError(pool, "RateTooLow")

@@ -265,7 +265,8 @@ describe("MerkleAirdrop", function () {
         BigInt(leaf) < BigInt(proof[0]!) ? concat([leaf, proof[0]!]) : concat([proof[0]!, leaf]),
       );
       // The pair's two halves as the fields of an entry: the leaf that an inner node would be.
-      const [index, rest] = [BigInt(leaf), BigInt(proof[0]!)];
+      const index = BigInt(leaf);
+      const rest = BigInt(proof[0]!);
       await expect(airdrop.connect(alice).claim(0n, index, rest, proof.slice(1))).to.be.revertedWithCustomError(
         airdrop,
         "ProofMismatch",
@@ -278,7 +279,8 @@ describe("MerkleAirdrop", function () {
     it("reverts where the list sums to more than was funded, and pays the last wei", async function () {
       const fixture = await loadFixture(deploy);
       const { airdrop, cos, alice, bob, tree, start, end } = fixture;
-      const [first, second] = [entry(fixture, ALICE), entry(fixture, BOB)];
+      const first = entry(fixture, ALICE);
+      const second = entry(fixture, BOB);
       await airdrop.openRound(tree.root, first.amount + second.amount - 1n, start, end);
       // The same contract holds another round's tokens.
       await airdrop.openRound(tree.root, tree.total, start, end);

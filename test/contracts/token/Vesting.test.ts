@@ -45,7 +45,8 @@ describe("Vesting", function () {
   });
 
   it("is created by the factory with the same arguments", async function () {
-    const [{ alice }, factory] = [await actors(), await ethers.deployContract("VestingFactory")];
+    const { alice } = await actors();
+    const factory = await ethers.deployContract("VestingFactory");
     const wallet = await ethers.getContractAt("Vesting", await factory.create.staticCall(alice, 1_000, 300, 20));
     await factory.create(alice, 1_000, 300, 20);
     const terms = await Promise.all([wallet.owner(), wallet.start(), wallet.cliff(), wallet.end()]);

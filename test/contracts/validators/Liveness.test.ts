@@ -426,8 +426,10 @@ describe("Liveness", () => {
     it("closes one period after the other, however late, and pays those together that wait [VAL-10]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, delegation, schedule } = fixture;
-      const [period, releases] = [await liveness.openPeriod(), await schedule.releases()];
-      const [settledAt, before] = [await delegation.settledAt(), await delegation.unsweptCommunity()];
+      const period = await liveness.openPeriod();
+      const releases = await schedule.releases();
+      const settledAt = await delegation.settledAt();
+      const before = await delegation.unsweptCommunity();
       // The second period is closed in the second from which the third can be.
       const late = (await liveness.closableAt()) + 2n * DAY - 1n;
       for (const offset of [0n, 1n]) {
@@ -467,7 +469,8 @@ describe("Liveness", () => {
     it("has the schedule release what is due, and closes as well where that fails", async () => {
       const fixture = await loadFixture(deployLive);
       const { delegation, schedule } = fixture;
-      const [releases, settled] = [await schedule.releases(), await delegation.nextRewardEpoch()];
+      const releases = await schedule.releases();
+      const settled = await delegation.nextRewardEpoch();
       await close(fixture);
       expect([await schedule.releases(), await delegation.nextRewardEpoch()]).to.deep.equal([
         releases + 1n,
@@ -518,7 +521,8 @@ describe("Liveness", () => {
       const fixture = await loadFixture(deployContested);
       const { liveness, registry, delegation, members, others } = fixture;
       // Among equals the one with the highest key has the weakest seat.
-      const [victim, successor] = [inOrder(members).at(-1)!, others[0]!];
+      const victim = inOrder(members).at(-1)!;
+      const successor = others[0]!;
       while ((await liveness.proposer()) === victim.address) await close(fixture);
       const usual = (REWARD - PROPOSER) / 21n;
       await at((await liveness.closableAt()) - 10n);
@@ -752,7 +756,8 @@ describe("Liveness", () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const set = inOrder(members);
-      const [elected, before] = [await liveness.proposer(), await delegation.unsweptCommunity()];
+      const elected = await liveness.proposer();
+      const before = await delegation.unsweptCommunity();
       const away = set.findIndex(({ address }) => address === elected);
       await open(
         fixture,

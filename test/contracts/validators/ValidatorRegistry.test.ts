@@ -285,7 +285,9 @@ describe("ValidatorRegistry", () => {
   describe("setSigner, setPublicUrl", () => {
     it("reverts when the caller is not registered, closed or slashed", async () => {
       const { registry, slashing, members, others } = await loadFixture(deployPublished);
-      const [never, closed, slashed] = [others[0]!, members[0]!, members[1]!];
+      const never = others[0]!;
+      const closed = members[0]!;
+      const slashed = members[1]!;
       await registry.connect(closed.account).revoke();
       await time.increaseTo(await registry.closableAt(closed.address));
       await registry.close(closed.address);
@@ -355,7 +357,9 @@ describe("ValidatorRegistry", () => {
     it("takes no place in the list of departed validators for a new key", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, delegation, members } = fixture;
-      const [first, second, key] = [members[0]!, members[1]!, fresh("second")];
+      const first = members[0]!;
+      const second = members[1]!;
+      const key = fresh("second");
       for (const member of [first, second]) await setBond(fixture, member, 1n);
       await registry.connect(second.account).setSigner(key.address, await claim(registry, second.address, key));
       for (const { account } of [first, second]) await registry.connect(account).revoke();
@@ -365,7 +369,8 @@ describe("ValidatorRegistry", () => {
     it("never seats a key that was replaced before an epoch", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const member = members[0]!;
-      const [second, third] = [fresh("second"), fresh("third")];
+      const second = fresh("second");
+      const third = fresh("third");
       for (const key of [second, third]) {
         await registry.connect(member.account).setSigner(key.address, await claim(registry, member.address, key));
       }
@@ -512,7 +517,8 @@ describe("ValidatorRegistry", () => {
     it("leaves a member on standby its vote, and its leaving changes no set", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, others } = fixture;
-      const [standby, candidate] = [others[0]!, others[1]!];
+      const standby = others[0]!;
+      const candidate = others[1]!;
       await admit(fixture, standby);
       await register(registry, candidate);
       const as = registry.connect(standby.account);
@@ -521,7 +527,8 @@ describe("ValidatorRegistry", () => {
         .withArgs(candidate.address, standby.address);
       expect(await registry.presentVotes(candidate.address)).to.equal(1);
 
-      const [signers, publishableFrom] = [await registry.activeSigners(), await registry.publishableFrom()];
+      const signers = await registry.activeSigners();
+      const publishableFrom = await registry.publishableFrom();
       await expect(as.revoke())
         .to.emit(registry, "StatusSet")
         .withArgs(standby.address, STATUS.inactive, ABSENCE.revoked);
@@ -545,7 +552,8 @@ describe("ValidatorRegistry", () => {
     it("gives the weakest incumbent's seat to a greater bond, and standby to the incumbent, which may come back [VAL-4]", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, gateway, members, others, stranger } = fixture;
-      const [weakest, other] = [members[20]!, others[0]!];
+      const weakest = members[20]!;
+      const other = others[0]!;
       await admit(fixture, other);
       for (const [index, member] of members.entries()) await setBond(fixture, member, BigInt(200 - 2 * index));
       await setBond(fixture, other, 161n);
@@ -584,7 +592,8 @@ describe("ValidatorRegistry", () => {
       const { registry, members, others } = fixture;
       await admit(fixture, others[0]!);
       const ascending = [...members].sort((a, b) => (BigInt(a.key.address) < BigInt(b.key.address) ? -1 : 1));
-      const [lowest, highest] = [ascending[0]!, ascending[MAX_ACTIVE_VALIDATORS - 1]!];
+      const lowest = ascending[0]!;
+      const highest = ascending[MAX_ACTIVE_VALIDATORS - 1]!;
       for (const [entering, weakest] of [
         [others[0]!, lowest],
         [lowest, highest],

@@ -253,7 +253,8 @@ describe("Admission", () => {
   describe("electorate", () => {
     it("keeps a jailed operator until it returns, is closed or is slashed [VAL-3]", async () => {
       const { registry, slashing, members, admin } = await loadFixture(deployCandidate);
-      const [first, second] = [members[0]!, members[1]!];
+      const first = members[0]!;
+      const second = members[1]!;
       const counts = async () => [await registry.members(), await registry.electorate()];
       await registry.setLiveness(admin);
       await registry.jailMissing(first.address);

@@ -58,7 +58,8 @@ describe("An account with every role", () => {
   it("binds, slashes, rewards and installs nothing, by itself or through the manager", async () => {
     const { gateway, nodes, delegation, registry, slashing, liveness, manager, admin, members, others } =
       await loadFixture(wired);
-    const [{ address, key }, unbound] = [members[0]!, others[0]!];
+    const { address, key } = members[0]!;
+    const unbound = others[0]!;
     for (const [call, expected] of [
       [await gateway.setEpoch.populateTransaction(await ownSet()), registry],
       [await nodes.bind.populateTransaction(unbound.address, unbound.position), registry],

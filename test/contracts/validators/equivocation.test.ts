@@ -192,7 +192,8 @@ for (const kind of KINDS) {
       const { registry, slashing, nodes, delegation, members, home } = fixture;
       const member = members[3]!;
       await setBond(fixture, member, 1_000n);
-      const [first, second] = [header(), header(kind.second)];
+      const first = header();
+      const second = header(kind.second);
       const sent = prove(slashing, member.key, second, first, home);
       await expect(sent)
         .to.emit(registry, "OperatorSlashed")

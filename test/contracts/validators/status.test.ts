@@ -34,7 +34,8 @@ describe("ValidatorRegistry, status", () => {
       await admit(fixture, others[0]!);
       await registry.setLiveness(admin);
       await registry.connect(members[0]!.account).revoke();
-      const [gone, never] = [members[0]!, await stranger.getAddress()];
+      const gone = members[0]!;
+      const never = await stranger.getAddress();
       await expect(registry.connect(gone.account).revoke())
         .to.be.revertedWithCustomError(registry, "NotAMember")
         .withArgs(gone.address);

@@ -32,7 +32,11 @@ const artifactOf = (name: string): ContractArtifact => ({
 });
 const fakeArtifacts: ArtifactSource = (name) => Promise.resolve(artifactOf(sourceOf(name)));
 const fakeCompilation: Compilation = {
-  ...{ qualifiedName: "fake.sol:Fake", abi: [], compiler: "0.8.30", deployedBytecode: "0x60", immutables: [] },
+  qualifiedName: "fake.sol:Fake",
+  abi: [],
+  compiler: "0.8.30",
+  deployedBytecode: "0x60",
+  immutables: [],
   input: {
     language: "Solidity",
     sources: Object.fromEntries(Object.entries(SOURCES).map(([name, content]) => [name, { content }])),

@@ -140,8 +140,9 @@ describe("sources for an explorer", () => {
   it("calls again where it was too fast, or the explorer does not see the contract yet", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start((call, count) => {
-      if (call.action === "getsourcecode" && count < 3)
+      if (call.action === "getsourcecode" && count < 3) {
         return responseOf("Max calls per sec rate limit reached (3/sec)", "0");
+      }
       if (call.action !== "verifysourcecode" || count > 1) return undefined;
       return responseOf(`Unable to locate ContractCode at ${call.contractaddress}`, "0");
     });
@@ -170,7 +171,8 @@ describe("sources for an explorer", () => {
   it("does not hand in a build that is not the one of the chain", async () => {
     const deployment = await loadFixture(deployBusiness);
     const { contracts } = deployment.deploymentFile;
-    const [gateway, factory] = [contracts.Gateway, contracts.QSCFactory];
+    const gateway = contracts.Gateway;
+    const factory = contracts.QSCFactory;
     if (gateway === undefined || factory === undefined) throw new Error("not deployed");
     await start();
     const swapped = { ...contracts, Gateway: { ...gateway, address: factory.address, commit: "abc" } };

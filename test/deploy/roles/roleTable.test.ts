@@ -165,8 +165,9 @@ describe("role table", () => {
     await mine(1_100_000);
     const narrow = intercepting(ethers.provider, (method, [filter]) => {
       const { fromBlock, toBlock } = (filter ?? {}) as Readonly<Record<string, string>>;
-      if (method === "eth_getLogs" && Number(toBlock) - Number(fromBlock) >= 50_000)
+      if (method === "eth_getLogs" && Number(toBlock) - Number(fromBlock) >= 50_000) {
         throw new Error("exceed maximum block range: 50000");
+      }
     });
     const table = await readRoleTable({ provider: narrow, artifacts: testArtifacts, parameters, deploymentFile });
     expect(table.complete).to.equal(true);

@@ -30,7 +30,8 @@ describe("what a transaction offers per gas", () => {
 
   it("is no more than what was agreed to, and is refused where the chain asks for more", async () => {
     const offer = (fees: Fees): Promise<Fees> => noMoreThan(gwei("5"), () => Promise.resolve(fees))();
-    const [one, two] = [{ gasPrice: gwei("5") }, { maxFeePerGas: gwei("5"), maxPriorityFeePerGas: gwei("1") }];
+    const one = { gasPrice: gwei("5") };
+    const two = { maxFeePerGas: gwei("5"), maxPriorityFeePerGas: gwei("1") };
     expect([await offer(one), await offer(two)]).to.deep.equal([one, two]);
     // A base fee of 4 gwei, with room for twice as much.
     expect(await offer({ maxFeePerGas: gwei("9"), maxPriorityFeePerGas: gwei("1") })).to.deep.equal(two);

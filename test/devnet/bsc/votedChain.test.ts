@@ -157,7 +157,8 @@ describe("headers of the local BSC endpoint", () => {
     await mine(1);
     await node.rpc("evm_setNextBlockTimestamp", [Number((await header("latest")).timestamp)]);
     await mine(1);
-    const [first, second] = [await header(2), await header(3)];
+    const first = await header(2);
+    const second = await header(3);
     expect([first.timestamp, Number(first.mixHash)]).to.deep.equal([second.timestamp, 0]);
     expect(Number(second.mixHash)).to.equal(450);
     expect(Number(second.milliTimestamp)).to.equal(1_000 * Number(second.timestamp) + 450);

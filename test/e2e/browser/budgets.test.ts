@@ -49,7 +49,8 @@ describe("The budgets of a phone that is signed in", () => {
       // The network is also idle while a busy page has yet to request its remaining scripts.
       await page.locator(".hero").waitFor();
       await until("the page has an inbox", () => page.evaluate<boolean>(HAS_INBOX), SLOW);
-      const [first, faults] = [await scriptsOf(page), [] as string[]];
+      const first = await scriptsOf(page);
+      const faults = [] as string[];
       const firstKB = [...first.values()].reduce((sum, size) => sum + size, 0);
       if (language === "en") console.log(`      /: ${firstKB.toFixed(1)} kB`);
       if (firstKB > FIRST_PAGE_KB) faults.push(`/: ${firstKB} kB`);
@@ -61,8 +62,9 @@ describe("The budgets of a phone that is signed in", () => {
         const shift = await page.evaluate<number>(SHIFT);
         const width = await page.evaluate<number>("document.documentElement.scrollWidth");
         if (language === "en") console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
-        if (kB > max || shift > 0.02 || y + height > tabs || width > DEVICES.phone.viewport.width)
+        if (kB > max || shift > 0.02 || y + height > tabs || width > DEVICES.phone.viewport.width) {
           faults.push(`${path}: ${kB} kB, shift ${shift}, action ends at ${y + height}, width ${width}`);
+        }
         expect(await page.locator("html").getAttribute("lang")).to.equal(language);
         await expectAccessible(page).catch((error: { actual: string[] }) => faults.push(`${path} ${error.actual}`));
         await picture(page, `${path.replaceAll("/", "-")}-${language}`);
@@ -95,10 +97,8 @@ describe("The budgets of a phone that is signed in", () => {
     await pages.at(-1)?.getByText("GrantKey").first().waitFor({ state: "attached" });
     await delay(5_000);
     const counts = pages.map(async (page) => {
-      const [session, count] = [
-        await context.newCDPSession(page),
-        { path: new URL(page.url()).pathname, requests: 0, kB: 0 },
-      ];
+      const session = await context.newCDPSession(page);
+      const count = { path: new URL(page.url()).pathname, requests: 0, kB: 0 };
       page.on("requestfinished", async (request) => {
         count.requests++;
         const sizes = await request.sizes().catch(() => ({}));
@@ -110,8 +110,9 @@ describe("The budgets of a phone that is signed in", () => {
       return { ...count };
     });
     const counted = await Promise.all(counts);
-    for (const { path, requests, kB } of counted)
+    for (const { path, requests, kB } of counted) {
       console.log(`      ${path.slice(0, 20)}: ${requests} requests, ${kB.toFixed(1)} kB`);
+    }
     expect(counted.filter(({ requests, kB }) => requests > 10 || kB > 20)).to.deep.equal([]);
   });
 });

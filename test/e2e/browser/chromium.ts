@@ -3,8 +3,13 @@ import { delimiter, join } from "node:path";
 
 /** The headless shell comes first. It has the same engine without the browser's user interface, and needs less CPU. */
 const NAMES = [
-  ...["chromium-headless-shell", "chrome-headless-shell"],
-  ...["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"],
+  "chromium-headless-shell",
+  "chrome-headless-shell",
+  "chromium",
+  "chromium-browser",
+  "google-chrome",
+  "google-chrome-stable",
+  "chrome",
 ] as const;
 
 /** Returns the path of Chromium, from `CHROMIUM` or the PATH; undefined if there is none. */

@@ -30,7 +30,10 @@ const TREASURY = Wallet.createRandom().address;
 
 describe("A game that is made with the packed SDK", () => {
   let browser: Browser;
-  let [folder, site, id, secondId] = ["", "", "", ""];
+  let folder = "";
+  let site = "";
+  let id = "";
+  let secondId = "";
   let people: readonly [Person, Person];
   const commands: Running[] = [];
 
@@ -143,8 +146,9 @@ describe("A game that is made with the packed SDK", () => {
       "Shop sales",
       "Rake and fees",
       "Royalties",
-    ])
+    ]) {
       figures.push(await report.said(new RegExp(`^${label} +(\\S+)`)));
+    }
     // The shop keeps 92.5% and has an opening deposit. The studio's share of the rake and the market's fee is 66.5%.
     expect(figures).to.deep.equal(["2", "2", "0.05", "0.046250001", "0.00748125", "0.0025"]);
     expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
@@ -159,10 +163,12 @@ describe("A game that is made with the packed SDK", () => {
     for (const [address, options] of [
       [`${url}0`, {}],
       [url, { origin: site }],
-    ] as const)
+    ] as const) {
       expect(await once(new WebSocket(address, options), "open").catch(() => "refused")).to.equal("refused");
+    }
     const connect = async () => {
-      const [socket, messages] = [new WebSocket(url), [] as HostMessage[]];
+      const socket = new WebSocket(url);
+      const messages = [] as HostMessage[];
       socket.on("message", (text) => messages.push(JSON.parse(String(text)) as HostMessage));
       await once(socket, "open");
       const next = (what: string, isWanted: (message: HostMessage) => boolean): Promise<HostMessage> =>

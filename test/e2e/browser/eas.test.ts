@@ -39,7 +39,8 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
 describe("Three firms", () => {
   let browser: Browser, people: Person[];
   let farm: Page, mill: Page, shop: Page, buyer: Page;
-  let [millAddress, shopAddress] = ["", ""];
+  let millAddress = "";
+  let shopAddress = "";
 
   before(async () => {
     const { webApp } = await playground();

@@ -64,7 +64,8 @@ describe("The explorer", () => {
   /** Defines an item, and makes a move on layer 1. */
   async function playOnLayer1(): Promise<void> {
     const { engine, assets, registry } = home.deployment.games!;
-    const [bob, other] = [home.account(ACCOUNTS.bob), home.account(ACCOUNTS.guardian)];
+    const bob = home.account(ACCOUNTS.bob);
+    const other = home.account(ACCOUNTS.guardian);
     const terms = {
       setup: "0x",
       players: 2,
@@ -100,11 +101,9 @@ describe("The explorer", () => {
     await button(page, label).click();
     const script = readFileSync(join(WEB_APP_DIRECTORY, new URL((await started).url()).pathname));
     const outcome = page.locator("[data-verdict]");
-    const [text, ms, kB] = [
-      await outcome.innerText(),
-      await outcome.getAttribute("data-ms"),
-      gzipSync(script, { level: 9 }).length / 1_024,
-    ];
+    const text = await outcome.innerText();
+    const ms = await outcome.getAttribute("data-ms");
+    const kB = gzipSync(script, { level: 9 }).length / 1_024;
     console.log(`      ${label}: ${ms} ms, ${kB.toFixed(1)} kB`);
     return { text, kB };
   }
@@ -155,11 +154,9 @@ describe("The explorer", () => {
       (await Promise.all([...loaded].flatMap(([url, kB]) => (pattern.test(url) ? [kB] : [])))).reduce(
         (sum, kB) => sum + kB,
       );
-    const [script, all, ms] = [
-      await weight(/\.js$/),
-      await weight(/./),
-      await phone.page.evaluate<number>(LARGEST_PAINT),
-    ];
+    const script = await weight(/\.js$/);
+    const all = await weight(/./);
+    const ms = await phone.page.evaluate<number>(LARGEST_PAINT);
     console.log(
       `      ${all.toFixed(1)} kB in ${loaded.size} requests, of it script ${script.toFixed(1)}; largest paint after ${ms.toFixed(0)} ms`,
     );
@@ -257,8 +254,9 @@ describe("The explorer", () => {
         if (shift > 0.02) faults.push(`${path} shifts by ${shift}`);
         if (
           (await visitor.page.evaluate(() => document.documentElement.scrollWidth)) > visitor.page.viewportSize()!.width
-        )
+        ) {
           faults.push(`${path} is too wide`);
+        }
         await picture(visitor.page, `${path.split("/")[1] ?? "lanes"}-${device}`);
       }
       await visitor.leave();

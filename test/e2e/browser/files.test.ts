@@ -8,8 +8,10 @@ import { playground } from "./playground";
 
 describe("The page Files", () => {
   it("leads to a pledge, then uploads, serves and drops a file", async () => {
-    const [browser, { webApp }] = [await startBrowser(), await playground()];
-    const [{ page, leave }, buffer] = [await newPerson(browser, webApp.url, "phone"), Buffer.alloc(3e6, "alert(1);")];
+    const browser = await startBrowser();
+    const { webApp } = await playground();
+    const { page, leave } = await newPerson(browser, webApp.url, "phone");
+    const buffer = Buffer.alloc(3e6, "alert(1);");
     try {
       await useWallet(page);
       await page.goto("/files");

@@ -11,8 +11,10 @@ const PREFERENCES = {
   "devtools.jsonview.enabled": false,
   // Send every request for another machine to a closed port. Firefox never uses a proxy for loopback addresses.
   "network.proxy.type": 1,
-  ...{ "network.proxy.http": "127.0.0.1", "network.proxy.http_port": 9 },
-  ...{ "network.proxy.ssl": "127.0.0.1", "network.proxy.ssl_port": 9 },
+  "network.proxy.http": "127.0.0.1",
+  "network.proxy.http_port": 9,
+  "network.proxy.ssl": "127.0.0.1",
+  "network.proxy.ssl_port": 9,
 };
 
 /**

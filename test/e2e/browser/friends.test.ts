@@ -11,7 +11,8 @@ const MARKUP = '<img src="x" onerror="alert(1)"><b>hello</b>';
 
 /** Uploads a private file, and shares it with the only friend, who saves it. */
 async function sharePrivately(owner: Page, friend: Page): Promise<void> {
-  const [name, buffer] = ["plan.html", Buffer.from(MARKUP)];
+  const name = "plan.html";
+  const buffer = Buffer.from(MARKUP);
   await owner.goto("/earn");
   await owner.getByLabel("COS to stake").fill("100");
   await act(button(owner, /^Stake \d/));

@@ -35,7 +35,8 @@ async function playUntil(godot: string, url: string, pattern: RegExp): Promise<s
 /** Entry point of `npm run godot`: a real Godot 4 plays Heist against a browser, and is killed after its first commitment. */
 async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
   const [browser, { webApp }] = await Promise.all([startBrowser(), playground()]);
-  const [{ page: owner }, { page }] = [await newPerson(browser, webApp.url), await newPerson(browser, webApp.url)];
+  const { page: owner } = await newPerson(browser, webApp.url);
+  const { page } = await newPerson(browser, webApp.url);
   const grant = async (link: string): Promise<void> => {
     await owner.goto(link);
     await button(owner, "Sign in").click();

@@ -89,8 +89,9 @@ export async function delegate(page: Page, amount: string, validator?: string): 
 export async function fillBridge(page: Page, way: string, amount: string): Promise<Locator> {
   const [token = "", from = "", to = ""] = way.split(/: | → /);
   await open(page, "Wallet", "Bridge");
-  for (const [name, option] of Object.entries({ From: from, To: to, Token: token }))
+  for (const [name, option] of Object.entries({ From: from, To: to, Token: token })) {
     await page.getByRole("combobox", { name, exact: true }).selectOption(option);
+  }
   await see(page, /^Balance: [\d,.]+ \w+$/);
   await page.getByLabel("Amount").fill(amount);
   return page.locator("form.action > .primary");

@@ -13,8 +13,16 @@ import { startBrowser } from "./person";
 const THEFT = 'localStorage.words = "stolen"';
 const POWERS = { "clear-site-data": '"storage"', "service-worker-allowed": "/", "set-cookie": "stolen=1" };
 const NETWORK: ReadyNetwork = {
-  ...{ state: "ready", name: "trial", id: "1", chainId: 56, rollup: `0x${"11".repeat(20)}` },
-  ...{ challengeSeconds: 604_800, isTestnet: false, games: {}, stake: "1", exitFee: "0" },
+  state: "ready",
+  name: "trial",
+  id: "1",
+  chainId: 56,
+  rollup: `0x${"11".repeat(20)}`,
+  challengeSeconds: 604_800,
+  isTestnet: false,
+  games: {},
+  stake: "1",
+  exitFee: "0",
 };
 
 describe("A hostile sequencer, index or sponsor", () => {
@@ -30,14 +38,17 @@ describe("A hostile sequencer, index or sponsor", () => {
     );
     const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
     const config = {
-      ...{
-        ...webSettings.parse({}),
-        host: "",
-        port: 0,
-        appDirectory: await ensureBuilt("web"),
-        network: () => NETWORK,
-      },
-      ...{ sequencer: url, indexer: url, files: url, sponsor: url, rpcUrl: url, otherChains: {} },
+      ...webSettings.parse({}),
+      host: "",
+      port: 0,
+      appDirectory: await ensureBuilt("web"),
+      network: () => NETWORK,
+      sequencer: url,
+      indexer: url,
+      files: url,
+      sponsor: url,
+      rpcUrl: url,
+      otherChains: {},
     };
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));
     const origin = await web.listen({ host: "127.0.0.1", port: 0 });
@@ -72,14 +83,16 @@ describe("A hostile sequencer, index or sponsor", () => {
   it("cannot run a page, a script or a service worker", async () => {
     for (const prefix of ["/rollup", "/api", "/sponsor"]) {
       const script = served(prefix, "text/javascript", THEFT);
-      for (const type of ["text/html", "application/json"])
+      for (const type of ["text/html", "application/json"]) {
         await page.goto(served(prefix, type, `<script src="${script}"></script>`));
+      }
     }
     await page.goto("/wallet");
     for (const type of ["text/javascript", "application/json"]) {
       const url = JSON.stringify(served("/rollup", type, "0"));
-      for (const load of [`import(${url})`, `navigator.serviceWorker.register(${url})`])
+      for (const load of [`import(${url})`, `navigator.serviceWorker.register(${url})`]) {
         expect(await page.evaluate(`${load}.then(() => "ran", () => "refused")`), load).to.equal("refused");
+      }
     }
   });
 

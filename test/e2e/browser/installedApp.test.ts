@@ -39,7 +39,8 @@ const subscribeAs = ({ target }: PushDevice): string => `{
 
 /** Starts a second push service for the site, whose messages arrive here instead of at a vendor. */
 async function startListeningService({ site }: Playground, device: PushDevice) {
-  const [vendor, log] = [new EventEmitter(), createLog({ operator: "push", level: "warn" }, process.stderr)];
+  const vendor = new EventEmitter();
+  const log = createLog({ operator: "push", level: "warn" }, process.stderr);
   const request = async (_url: URL, _signal: AbortSignal, { body }: Upload) => {
     vendor.emit("message", device.decrypt(body));
     return { status: 201, body: Readable.from([]) };
@@ -48,10 +49,8 @@ async function startListeningService({ site }: Playground, device: PushDevice) {
   const { address, parts, closables } = await startPush({ ...loadSiteConfig(site.config).push, port: 0, store }, log, {
     request,
   });
-  const [messages, running] = [
-    on(vendor, "message"),
-    runUntilStopped(parts, closables, { log, drainMs: 5_000, signals: vendor }),
-  ];
+  const messages = on(vendor, "message");
+  const running = runUntilStopped(parts, closables, { log, drainMs: 5_000, signals: vendor });
   return {
     address,
     next: async (): Promise<string> => (await messages.next()).value[0],
@@ -119,10 +118,8 @@ describe("The installed app", () => {
 
   it("calls a player back to an accepted invitation, and to their turn", async () => {
     const device = new PushDevice();
-    const [host, guest] = [
-      await newPerson(browser, local.webApp.url, "phone"),
-      await newPerson(browser, local.webApp.url),
-    ];
+    const host = await newPerson(browser, local.webApp.url, "phone");
+    const guest = await newPerson(browser, local.webApp.url);
     expect(await (await host.page.request.get("/push")).json()).to.have.keys("publicKey", "expiresAt");
     const service = await startListeningService(local, device);
     try {

@@ -49,8 +49,9 @@ export class InstalledWallet {
   }
 
   async emit(event: "accountsChanged" | "chainChanged"): Promise<void> {
-    for (const page of this.context.pages())
+    for (const page of this.context.pages()) {
       await page.evaluate(`${this.binding}Events.dispatchEvent(new Event("${event}"))`);
+    }
   }
 
   private async respond(method: string, [first, second]: readonly unknown[]): Promise<unknown> {

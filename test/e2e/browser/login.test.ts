@@ -33,7 +33,8 @@ describe("One login", () => {
 
   it("lets the same passkey play a game at a second origin, within a budget", async () => {
     ada = await newPerson(browser, `${site}`, "phone");
-    const [{ page }, other] = [ada, await newPerson(browser, `${site}`)];
+    const { page } = ada;
+    const other = await newPerson(browser, `${site}`);
     await useWallet(other.page);
     await page.goto("/account/logins");
     await signUp(page);
@@ -122,7 +123,8 @@ describe("One login", () => {
   });
 
   it("returns to a desktop game on any loopback port, but grants no key there", async () => {
-    const [{ page }, client] = [ada as Person, await import("openid-client")];
+    const { page } = ada as Person;
+    const client = await import("openid-client");
     const game = createServer((_request, response) => response.end("You can return to the game."));
     await once(game.listen(0, "127.0.0.1"), "listening");
     try {

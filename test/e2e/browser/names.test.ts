@@ -62,7 +62,8 @@ describe("Names", () => {
   });
 
   it("are paid to, after a review of name and address", async () => {
-    const [{ page }, address] = [holder, await accountOf(guest.page)];
+    const { page } = holder;
+    const address = await accountOf(guest.page);
     await page.goto("/wallet/send");
     await page.getByLabel("Asset").selectOption("BNB on Home");
     await page.getByLabel("Recipient").fill("ada@guest");

@@ -53,7 +53,8 @@ describe("The pages", () => {
     const weight = (pattern: RegExp): number =>
       loaded.filter(({ url }) => pattern.test(url)).reduce((sum, { bytes }) => sum + bytes, 0) / KB;
     await person.page.goto("/", { waitUntil: "networkidle" });
-    const [script, all] = [weight(/\.js$/), weight(/./)];
+    const script = weight(/\.js$/);
+    const all = weight(/./);
     await person.page.getByRole("link", { name: /^Tic-tac-toe/ }).click();
     await person.page.getByRole("link", { name: "Play a bot" }).click();
     await boardOf(person.page).getByRole("button").first().waitFor();

@@ -46,8 +46,9 @@ export async function startBrowser(flags: readonly string[] = []): Promise<Brows
 
 async function launch(flags: readonly string[]): Promise<Browser> {
   const executablePath = findChromium();
-  if (executablePath === undefined)
+  if (executablePath === undefined) {
     throw new Error("no browser: install Chromium or Chrome, or name one in the variable CHROMIUM");
+  }
   // Desktop browsers run a game's sandboxed frame in a process of its own. The headless shell must be told to.
   const args = [...flags, "--site-per-process"];
   // Chromium's sandbox does not work as root, as in containers.
@@ -143,8 +144,9 @@ export async function writeWordsDown(page: Page): Promise<string> {
   const words = await page.locator(".word-list li").allInnerTexts();
   await page.getByRole("button", { name: "I wrote it down" }).click();
   await page.getByRole("button", { name: "Finish" }).waitFor();
-  for (const label of await page.getByRole("dialog").locator("label").all())
+  for (const label of await page.getByRole("dialog").locator("label").all()) {
     await label.locator("input").fill(words[Number(/\d+/.exec(await label.innerText())) - 1] ?? "");
+  }
   await page.getByRole("button", { name: "Finish" }).click();
   return words.join(" ");
 }

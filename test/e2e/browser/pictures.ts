@@ -26,7 +26,8 @@ async function main(): Promise<void> {
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
     newPerson(browser, webApp.url, device, "prf", colorScheme);
   const desktop = await person("desktop", "light");
-  const [evening, morning] = [await person("desktop", "dark"), await person("phone", "light")];
+  const evening = await person("desktop", "dark");
+  const morning = await person("phone", "light");
   const take = async ({ page }: typeof desktop, name: string): Promise<void> => {
     await page.waitForTimeout(600);
     await page.screenshot({ path: join(FOLDER, `${name}.png`) });
@@ -49,7 +50,8 @@ async function main(): Promise<void> {
   await boardOf(morning.page).getByRole("button", { name: "Next round", disabled: false }).waitFor();
   await take(evening, "dice-desktop-dark");
 
-  const [holder, mobile] = [await person("desktop", "light"), await person("phone", "dark")];
+  const holder = await person("desktop", "light");
+  const mobile = await person("phone", "dark");
   await useWallet(holder.page);
   await open(holder.page, "Earn", "Nodes");
   await act(button(holder.page, /^Stake 1 BNB/));

@@ -62,8 +62,10 @@ async function replace(previous: Promise<Playground> | undefined): Promise<Playg
  */
 export function startPublicPlayground(names: readonly string[]): Promise<Playground> {
   return startPlayground({
-    ...{ ...OPTIONS, directory: temporaryFolder("browser-public-") },
-    ...{ hasDefaultLimits: true, challengeSeconds: 7 * 86_400 },
+    ...OPTIONS,
+    directory: temporaryFolder("browser-public-"),
+    hasDefaultLimits: true,
+    challengeSeconds: 7 * 86_400,
     apps: LOCAL_APPLICATIONS.filter(({ name }) => names.includes(name)),
   });
 }

@@ -32,7 +32,8 @@ function voterOn(site: Site): Voter {
 
 describe("Five people", () => {
   it("vote in secret, and no member but the creator needs coins", async () => {
-    const [browser, { webApp }] = [await startBrowser(), await playground()];
+    const browser = await startBrowser();
+    const { webApp } = await playground();
     try {
       const server = { origin: webApp.url, fetcher: fetch };
       const network = await ask<ReadyNetwork>(server, "/network");

@@ -10,11 +10,13 @@ const unfold = (page: Page, title: string): Promise<void> => page.locator("summa
 
 describe("Savings", () => {
   it("warn the partner of a thief's payment, and get a new key from holder and partner", async () => {
-    const [browser, { webApp }] = [await startBrowser(), await playground()];
+    const browser = await startBrowser();
+    const { webApp } = await playground();
     try {
       const people = [await newPerson(browser, webApp.url, "phone"), await newPerson(browser, webApp.url, "phone")];
       const [holder, partner] = people.map(({ page }) => page) as [Page, Page];
-      const [thief, newKey] = [Wallet.createRandom().address, Wallet.createRandom().address];
+      const thief = Wallet.createRandom().address;
+      const newKey = Wallet.createRandom().address;
       await useWallet(holder);
       const partnerAddress = await useWallet(partner);
       await open(holder, "Wallet", "Savings");
@@ -47,8 +49,9 @@ describe("Savings", () => {
         `for (const key of Object.keys(localStorage)) if (key.startsWith("savings ")) delete localStorage[key]`,
       );
       await holder.reload();
-      for (const each of [holder.locator(".savings-banner"), button(holder, "Accept savings account")])
+      for (const each of [holder.locator(".savings-banner"), button(holder, "Accept savings account")]) {
         await each.waitFor(SLOW);
+      }
       expect(await holder.locator("summary", { hasText: "Deposit to savings" }).count()).to.equal(0);
 
       await unfold(holder, "Replace a stolen key");

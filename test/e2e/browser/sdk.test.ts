@@ -24,7 +24,12 @@ describe("The SDK in a page of a studio's own", () => {
     await requestFunds({ origin: webApp.url, fetcher: fetch }, secrets[0].address);
     const { outputFiles } = await build({
       entryPoints: [join(__dirname, "studioPage.ts")],
-      ...{ bundle: true, write: false, format: "iife", platform: "browser", target: "es2022", logLevel: "silent" },
+      bundle: true,
+      write: false,
+      format: "iife",
+      platform: "browser",
+      target: "es2022",
+      logLevel: "silent",
     });
     const page = await browser.newPage();
     // Any origin other than the sequencer's. It is also given as the watchtower's address, though it is none.
@@ -32,13 +37,18 @@ describe("The SDK in a page of a studio's own", () => {
     await page.goto(`${tower}/health`);
     await page.addScriptTag({ content: outputFiles[0]?.text ?? "" });
     const options: StudioOptions = {
-      ...{ tower, sequencer: network.sequencerUrl ?? "", chainId: home.node.chainId },
+      tower,
+      sequencer: network.sequencerUrl ?? "",
+      chainId: home.node.chainId,
       rollup: (await home.deployment.rollup?.rollup.getAddress()) ?? "",
       now: (await home.provider.getBlock("latest"))?.timestamp ?? 0,
       secrets: [secrets[0].privateKey, secrets[1].privateKey],
     };
     expect(await page.evaluate(`studio(${JSON.stringify(options)})`)).to.deep.equal({
-      ...{ phase: "waiting", players: 1, stake: "1000", kept: "WATCHTOWER_REJECTED" },
+      phase: "waiting",
+      players: 1,
+      stake: "1000",
+      kept: "WATCHTOWER_REJECTED",
     });
     await page.close();
   });

@@ -8,7 +8,8 @@ import { playground } from "./playground";
 
 describe("A holder of BNB", () => {
   it("swaps it for GOLD and bridges that; a site without a router says that it has no swaps", async () => {
-    const [browser, { webApp, tokens, seed }] = [await startBrowser(), await playground()];
+    const browser = await startBrowser();
+    const { webApp, tokens, seed } = await playground();
     try {
       const person = await newPerson(browser, webApp.url, "phone");
       const { page } = person;

@@ -82,7 +82,8 @@ describe("A player in trouble", () => {
   it("finishes a game while the web server is gone [SEAT-2]", async () => {
     const site = serverAt(local.webApp.url);
     const [free] = tablesOffered(await ask(site, "/games/tic-tac-toe"), 2, { max: 0n, fast: 0n });
-    const [bots, sitting] = [[] as ScriptedPlayer[], [] as Promise<void>[]];
+    const bots = [] as ScriptedPlayer[];
+    const sitting = [] as Promise<void>[];
     while (bots.length < 2) {
       let seated = (): void => undefined;
       sitting.push(new Promise((resolve) => (seated = resolve)));
@@ -101,7 +102,8 @@ describe("A player in trouble", () => {
   });
 
   it("plays in one tab, goes on at a second device, and takes the seat back", async () => {
-    const [[first, bob], { page: device }] = [await seated("tic-tac-toe", "none"), await someone("none")];
+    const [first, bob] = await seated("tic-tac-toe", "none");
+    const { page: device } = await someone("none");
     const ada = await first.context().newPage();
     await ada.goto(first.url());
     await button(ada, "Play in this tab").click();
@@ -137,7 +139,8 @@ describe("A player in trouble", () => {
   });
 
   it("practises until somebody comes, and no tap of that practice becomes a move", async () => {
-    const [ada, bob] = [await someone(), await someone()];
+    const ada = await someone();
+    const bob = await someone();
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");

@@ -30,7 +30,8 @@ import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { chooseTable, invite } from "./table";
 
-const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
+const SIGN = "eth_signTypedData_v4";
+const SEND = "eth_sendTransaction";
 const MARKUP = "<img src=x onerror=alert(1)>";
 const LOCK = /^Stake 1 BNB until \d+ \w+ \d{4}$/;
 
@@ -115,7 +116,8 @@ describe("A holder with an installed wallet", () => {
     const { deployment, account } = local.network.home;
     const { games, rollup } = deployment;
     if (games === undefined || rollup === undefined) throw new Error("not the home chain");
-    const [studio, { rules }] = [account(ACCOUNTS.bob), await games.registry.gameOf(1)];
+    const studio = account(ACCOUNTS.bob);
+    const { rules } = await games.registry.gameOf(1);
     const assets = games.assets.connect(studio);
     await mined(games.registry.connect(studio).registerGame(rules, 0, 100_000, "", 0));
     const game = await games.registry.gameCount();
@@ -391,20 +393,22 @@ describe("A holder with an installed wallet", () => {
     expect(await own.getByLabel("Amount").inputValue()).to.equal("");
     await items;
     await open(own, "Wallet");
-    for (const place of ["On Home", "Game balance"])
+    for (const place of ["On Home", "Game balance"]) {
       await balance(own, place)
         .getByText(/Item #1 \(game \d+\)× 2$/)
         .waitFor(SLOW);
+    }
     await own.goto("/account");
     await act(button(own, "Second"));
     await context.unrouteAll({ behavior: "ignoreErrors" });
     await guest.leave();
     await open(page, "Wallet");
     await see(balance(page, "Game balance"), /^2 BNB/);
-    for (const place of ["On Home", "Game balance"])
+    for (const place of ["On Home", "Game balance"]) {
       await balance(page, place)
         .getByText(/Item #1 \(game \d+\)× 2$/)
         .waitFor(SLOW);
+    }
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {

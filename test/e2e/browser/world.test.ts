@@ -163,8 +163,9 @@ describe("The world", () => {
     await ada.getByLabel("Price").fill("0.5");
     await button(ada, "Continue").click();
     // The market's approval, and the offer.
-    for (const title of [/^Approve the marketplace/, /^Sell Parcel 0, 1 for/])
+    for (const title of [/^Approve the marketplace/, /^Sell Parcel 0, 1 for/]) {
       await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
+    }
     await ada.getByRole("dialog").waitFor({ state: "detached" });
     await travel(bob, 0, 0);
     await travel(bob, 0, 1);

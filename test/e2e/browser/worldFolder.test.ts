@@ -31,8 +31,9 @@ describe("world.html in a folder, on a stranger's host", () => {
     writeFileSync(file, await response.text());
     [browser, host] = await Promise.all([startBrowser(WEBGL), StaticFileServer.start()]);
     // A model of its own for each parcel, so that nothing is shared.
-    for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries())
+    for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries()) {
       host.build(x, y, [host.pin(stack({ count: TRIANGLES, size: 0.05 + at / 1e5, image: png(64) }))]);
+    }
   });
   afterEach(async () => {
     await page.context().close();

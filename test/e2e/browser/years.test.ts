@@ -108,7 +108,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
       SLOW,
     );
     const { registry, revenue } = home.deployment.games!;
-    const [studio, value] = [home.account(ACCOUNTS.bob), parseEther("10")];
+    const studio = home.account(ACCOUNTS.bob);
+    const value = parseEther("10");
     studio.reset();
     await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
     await (
@@ -233,10 +234,8 @@ describe("A complaint", () => {
     try {
       const { home } = local.network;
       const { cid } = fileIdOf(Buffer.from("a stolen model"));
-      const [plaintiff, arbiter] = [
-        await newPerson(browser, local.webApp.url, "phone"),
-        await newPerson(browser, local.webApp.url),
-      ];
+      const plaintiff = await newPerson(browser, local.webApp.url, "phone");
+      const arbiter = await newPerson(browser, local.webApp.url);
       const { page } = plaintiff;
       await useWallet(page);
       await page.goto(`/complaints?subject=${cid}`);

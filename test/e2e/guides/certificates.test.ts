@@ -45,7 +45,8 @@ describe("The reverse proxy's certificate, from the Pebble test authority", () =
   /** Starts Pebble, with a DNS server that resolves every name to this machine. */
   async function startAuthority(port: number, httpPort: number): Promise<void> {
     const { ca, key } = selfSignedCertificate(folder);
-    const [dns, management] = [`${HOST}:${await freePort()}`, `${HOST}:${await freePort()}`];
+    const dns = `${HOST}:${await freePort()}`;
+    const management = `${HOST}:${await freePort()}`;
     const unused = ["-http01", "-https01", "-tlsalpn01", "-defaultIPv6"].flatMap((option) => [option, ""]);
     run("pebble-challtestsrv", ["-dns01", dns, "-management", management, ...unused]);
     const pebble = { listenAddress: `${HOST}:${port}`, certificate: ca, privateKey: key, httpPort };
@@ -73,7 +74,9 @@ describe("The reverse proxy's certificate, from the Pebble test authority", () =
     const site = {
       ...edgeSettings({ domain: `play.example:${port}`, filesDomain: `files.example:${port}` }),
       chains: [{ name: "bsc", deployment: "unused", rpcUrls: ["https://rpc.example"] }],
-      ...{ web: { port: 9 }, sequencer: { sender, port: sequencerPort }, sponsor: { sender } },
+      web: { port: 9 },
+      sequencer: { sender, port: sequencerPort },
+      sponsor: { sender },
       proxy: {
         host: HOST,
         httpPort,

@@ -100,8 +100,9 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     }
     symlinkSync(join(REPOSITORY, "node_modules"), join(folder, "node_modules"));
     // Compiling again would take minutes.
-    for (const built of ["artifacts", "cache", "typechain-types"])
+    for (const built of ["artifacts", "cache", "typechain-types"]) {
       cpSync(join(REPOSITORY, built), join(folder, built), { recursive: true });
+    }
     edit("cache/solidity-files-cache.json", (text) =>
       text.replaceAll(`"${REPOSITORY}/contracts/`, `"${folder}/contracts/`),
     );
@@ -115,26 +116,29 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
     // These ports stay unbound for minutes, so they lie below those that `freePort` gives to other tests.
     first = await freePorts(10_200);
-    const [port, { certificate, ca }] = [await freePort(), selfSignedCertificate(folder)];
+    const port = await freePort();
+    const { certificate, ca } = selfSignedCertificate(folder);
     // Nothing listens beyond this machine, and no certificate authority is asked.
     proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate };
     Object.assign(variables, {
       // The endpoint ignores the path, so a second URL can stand in for a second provider.
-      ...{
-        BSC_TESTNET_RPC: rpc,
-        SECOND_RPC: `${rpc}/second`,
-        KEYSTORE: "wallet.json",
-        KEYSTORE_PASSWORD_FILE: "password",
-      },
-      ...{ DOMAIN: `localhost:${port}`, FILES_DOMAIN: `127.0.0.1:${port}`, NODE_EXTRA_CA_CERTS: ca },
+
+      BSC_TESTNET_RPC: rpc,
+      SECOND_RPC: `${rpc}/second`,
+      KEYSTORE: "wallet.json",
+      KEYSTORE_PASSWORD_FILE: "password",
+      DOMAIN: `localhost:${port}`,
+      FILES_DOMAIN: `127.0.0.1:${port}`,
+      NODE_EXTRA_CA_CERTS: ca,
     });
     browser = await startBrowser(["--ignore-certificate-errors"]);
   });
 
   afterEach(async function () {
     if (this.currentTest?.state !== "failed") return;
-    for (const page of browser.contexts().flatMap((context) => context.pages()))
+    for (const page of browser.contexts().flatMap((context) => context.pages())) {
       console.log(`      ${page.url()}: ${await page.locator("body").innerText()}`);
+    }
   });
 
   after(async () => {
@@ -185,7 +189,8 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
   it("let two strangers get an account over TLS, play liar's dice to its end, and cash out", async () => {
     const origin = `https://${variables.DOMAIN}`;
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
-    const [ada, bob] = [people[0].page, people[1].page];
+    const ada = people[0].page;
+    const bob = people[1].page;
     for (const page of [ada, bob]) page.setDefaultTimeout(SLOW.timeout);
     // The proxy was started before the site was ready, and says that it is down until it has asked again.
     await until("the proxy serves the site", async () => (await ada.goto("/"))?.ok() === true, { timeout: START_MS });

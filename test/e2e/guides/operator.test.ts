@@ -55,8 +55,9 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
   /** Runs `init`, and sends exactly the coins that it names. */
   async function init(command: string | undefined): Promise<void> {
     const steps = await run(`${command} --deployment ${deploymentPath} --port ${port}`);
-    for (const [, coins = "", account = ""] of steps.matchAll(/([\d.]+) to the \w+ (0x\w{40})/g))
+    for (const [, coins = "", account = ""] of steps.matchAll(/([\d.]+) to the \w+ (0x\w{40})/g)) {
       await fund(account, coins);
+    }
   }
 
   before(async () => {
@@ -75,7 +76,8 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
 
   /** Deploys with the testnet's values, and registers three genesis operators that never run. The fourth is the reader. */
   async function deploy(): Promise<void> {
-    const [deployer, others] = [wallet("deployer"), ["two", "three", "four"].map(wallet)];
+    const deployer = wallet("deployer");
+    const others = ["two", "three", "four"].map(wallet);
     mkdirSync(join(folder, "keys"));
     const owner = await keystore("owner");
     for (const { address } of [deployer, ...others]) await fund(address, "1");
@@ -96,7 +98,8 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
   }
 
   it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
-    const [registry, liveness] = [contracts.validatorRegistry!.connect(wallet("deployer")), contracts.liveness!];
+    const registry = contracts.validatorRegistry!.connect(wallet("deployer"));
+    const liveness = contracts.liveness!;
     const [, command, register, start, doctor, status] = await commandsUnder(
       "docs/guides/operate/run-validator.md",
       "Register and start the relayer",

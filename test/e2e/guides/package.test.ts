@@ -73,7 +73,8 @@ describe("The SDK's package", () => {
     const gameEntries = readdirSync(join(installed, "dist"))
       .map((file) => basename(file, ".js"))
       .filter((name) => !name.startsWith("chunk-") && !CLIENTS.includes(name));
-    const [ofGames, ofClients] = [filesOfEntries(installed, gameEntries), filesOfEntries(installed, CLIENTS)];
+    const ofGames = filesOfEntries(installed, gameEntries);
+    const ofClients = filesOfEntries(installed, CLIENTS);
     const isOnlyForClients = (file: string): boolean => ofClients.has(file) && !ofGames.has(file);
     expect(gzippedCodeBytes(files.filter((file) => !isOnlyForClients(file)))).to.be.below(MAX_GAME_BYTES);
     expect(gzippedCodeBytes(files.filter(isOnlyForClients))).to.be.below(MAX_CLIENT_BYTES);

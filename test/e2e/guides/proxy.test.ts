@@ -45,7 +45,9 @@ const HOSTILE_REQUESTS: Readonly<Record<string, HostileRequest>> = {
   "a WebSocket to a relay that is down": { method: "GET", path: "/nostr", headers: WEBSOCKET, status: 502 },
   "a WebSocket without a key": { method: "GET", path: "/lobby", headers: WITHOUT_KEY, status: 400 },
   "an upgrade to an unknown protocol": {
-    ...{ method: "POST", path: "/health", status: 404 },
+    method: "POST",
+    path: "/health",
+    status: 404,
     headers: { connection: "upgrade", upgrade: "other" },
   },
   "headers that are too large": { method: "GET", path: "/", headers: { cookie: "x".repeat(20_000) } },
@@ -64,21 +66,23 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   writeFileSync(join(appDirectory, PAGE_PATHS_FILE), "[]");
   const app = await buildWeb(
     {
-      ...{
-        host: "127.0.0.1",
-        port: 0,
-        appDirectory,
-        network: () => ({ state: "starting", name, stake: "1", steps: [] }),
-      },
-      ...{ sequencer: NOWHERE, rpcUrl: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, nostr: NOWHERE },
-      ...{
-        proxies: [],
-        otherChains: {},
-        callsPerSecond: 20,
-        totalCallsPerSecond: 100,
-        tokenDifficulty: 1,
-        tokensPerIp: 200,
-      },
+      host: "127.0.0.1",
+      port: 0,
+      appDirectory,
+      network: () => ({ state: "starting", name, stake: "1", steps: [] }),
+      sequencer: NOWHERE,
+      rpcUrl: NOWHERE,
+      sponsor: NOWHERE,
+      indexer: NOWHERE,
+      files: NOWHERE,
+      nostr: NOWHERE,
+
+      proxies: [],
+      otherChains: {},
+      callsPerSecond: 20,
+      totalCallsPerSecond: 100,
+      tokenDifficulty: 1,
+      tokensPerIp: 200,
     },
     systemClock,
     createLog({ operator: "test", level: "silent" }, process.stdout),
@@ -213,10 +217,8 @@ describe("Several machines behind ops/haproxy.cfg", () => {
   }
 
   beforeEach(async () => {
-    const [web, sequencer] = [
-      ["web1", "web2", "web3"],
-      ["sequencer1", "sequencer2"],
-    ];
+    const web = ["web1", "web2", "web3"];
+    const sequencer = ["sequencer1", "sequencer2"];
     upstreams = {};
     for (const name of [...web, ...sequencer]) upstreams[name] = await startUpstream(name);
     const hostsOf = (names: readonly string[]) => names.map((name) => upstreams[name]?.host ?? "");
@@ -237,8 +239,9 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     expect(sockets.map(({ name }) => name)).to.deep.equal(names);
     await setUp("web2", false);
     await Promise.all(sockets.filter(({ name }) => name === "web2").map(({ closed }) => closed));
-    for (const [at, name] of (await namesFor("/api/games")).entries())
+    for (const [at, name] of (await namesFor("/api/games")).entries()) {
       expect(name).to.be.oneOf(names[at] === "web2" ? ["web1", "web3"] : [names[at]]);
+    }
   });
 
   it("shows doctor how many of its WebSockets have been in use", async () => {
@@ -251,8 +254,9 @@ describe("Several machines behind ops/haproxy.cfg", () => {
 
   it("keeps everybody in one lobby and one relay, also when the first machine returns", async () => {
     const expectAllAt = async (name: string) => {
-      for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/sponsor/fund", "/api/messages/1"])
+      for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/sponsor/fund", "/api/messages/1"]) {
         expect([...new Set(await namesFor(path))], path).to.deep.equal([name]);
+      }
       const opening = ADDRESSES.map((address, at) => socketAt(proxy.origin + (at % 2 ? "/lobby" : "/nostr"), address));
       const sockets = await Promise.all(opening);
       expect([...new Set(sockets.map((socket) => socket.name))]).to.deep.equal([name]);
@@ -345,9 +349,15 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     for (const sub of ["client:a", "seat:1/0"]) {
       const claims = { sub, exp: Math.floor(Date.now() / 1_000) + 600 };
       const invalid = [
-        ...[tokens.issue(sub, -1), new Tokens("6".repeat(64)).issue(sub, 600), tokens.issue("other:a", 600)],
-        ...[createSigner({ algorithm: "none" })(claims), createSigner({ key: SECRET, algorithm: "HS512" })(claims)],
-        ...[createSigner({ key: SECRET })({ sub }), tokens.issue(sub, 600).replace(/[^.]+$/, ""), "..", "x"],
+        tokens.issue(sub, -1),
+        new Tokens("6".repeat(64)).issue(sub, 600),
+        tokens.issue("other:a", 600),
+        createSigner({ algorithm: "none" })(claims),
+        createSigner({ key: SECRET, algorithm: "HS512" })(claims),
+        createSigner({ key: SECRET })({ sub }),
+        tokens.issue(sub, 600).replace(/[^.]+$/, ""),
+        "..",
+        "x",
       ];
       for (const token of invalid) await get("/rollup", { headers: { authorization: `Bearer ${token}` } });
     }
@@ -394,10 +404,26 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
   it("lets no spelling of a path reach metrics, readiness or the routes for peers", async () => {
     await start();
     const paths = [
-      ...["/metrics", "/metrics?a", "/%6detrics", "//metrics", "/api/../metrics", "/sponsor/%2e%2e/ready"],
-      ...["/rollup/../ready", "/rollup/%2e%2e/metrics", "/rollup/..%2fready", "/rollup/..\\ready", "/rollup;/../ready"],
-      ...["/rollup/snapshot", "/rollup/snapshot/", "/rollup/%73napshot", "/%72ollup/snapshot", "/rollup//entries"],
-      ...["/rollup/progress?a", "/rollup/certificates", "/rollup/entries;a", "/%72ollup"],
+      "/metrics",
+      "/metrics?a",
+      "/%6detrics",
+      "//metrics",
+      "/api/../metrics",
+      "/sponsor/%2e%2e/ready",
+      "/rollup/../ready",
+      "/rollup/%2e%2e/metrics",
+      "/rollup/..%2fready",
+      "/rollup/..\\ready",
+      "/rollup;/../ready",
+      "/rollup/snapshot",
+      "/rollup/snapshot/",
+      "/rollup/%73napshot",
+      "/%72ollup/snapshot",
+      "/rollup//entries",
+      "/rollup/progress?a",
+      "/rollup/certificates",
+      "/rollup/entries;a",
+      "/%72ollup",
     ];
     for (const path of paths) expect((await get(path, { headers: bearer("seat:1/0") })).status, path).to.equal(404);
     expect(received(await get("/ready")).name).to.equal("web");
@@ -433,12 +459,10 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     const seat = bearer("seat:1/0");
     expect(await statusesOf([sized(12_000), sized(2_000, seat)])).to.deep.equal([200, 200]);
     const refused = [
-      ...[
-        sized(12_001),
-        sized(2_001, seat),
-        sendHttp2(session, post, "x"),
-        sendHttp2(session, { ...post, ...seat }, "x"),
-      ],
+      sized(12_001),
+      sized(2_001, seat),
+      sendHttp2(session, post, "x"),
+      sendHttp2(session, { ...post, ...seat }, "x"),
       sendHttp2(session, { ...post, ":method": "GET" }, "x"),
     ];
     expect(await statusesOf(refused)).to.deep.equal(times(5, () => 413));
@@ -449,10 +473,11 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     await start();
     const head = `POST /rollup/hold HTTP/1.1\r\nhost: ${new URL(proxy.origin).host}\r\ncontent-length: 12000\r\n`;
     // Large headers leave too little of the proxy's buffer for the whole body.
-    for (const padding of [1, 8_000])
+    for (const padding of [1, 8_000]) {
       times(20, (at) =>
         open(`127.0.1.${at + 1}`).write(`${head}a: ${"a".repeat(padding)}\r\n\r\n${"x".repeat(11_000)}`),
       );
+    }
     await until(
       "the proxy has counted all 20 clients",
       async () => (await keysOf("requests_by_client")).length === 20,
@@ -472,8 +497,9 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect((await get("/rollup", { localAddress: "127.0.0.2" })).status).to.equal(200);
     void times(40, (at) => get("/rollup/hold", { localAddress: `127.0.1.${at + 1}` }));
     await until("all slots are taken", async () => sequencer.held.length === 16, LONG_WAIT);
-    for (const subject of ["seat:1/0", "seat:probe"])
+    for (const subject of ["seat:1/0", "seat:probe"]) {
       expect((await get("/rollup/ping", { headers: bearer(subject) })).status).to.equal(200);
+    }
     expect(sequencer.held).to.have.length(16);
   });
 

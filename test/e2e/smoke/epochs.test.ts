@@ -30,7 +30,8 @@ const OPERATOR = 3;
 const SENDER = 10;
 const DAY = 86_400;
 /** Seconds past the least time between two rotations, and between two different sets: twice as much. */
-const [ROTATION, CHANGE] = [21, 41];
+const ROTATION = 21;
+const CHANGE = 41;
 /** Longer than any test takes. */
 const NEVER_MS = 2_400_000;
 const NOBODY = "0x00000000000000000000000000000000000B0B00";

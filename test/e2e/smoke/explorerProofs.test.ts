@@ -85,8 +85,9 @@ describe("Proofs in the browser", () => {
     async function ask(path: string, body?: object): Promise<unknown> {
       const response = await honest.ask(path, body);
       const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
-      if ((response as { result?: unknown }).result !== null)
+      if ((response as { result?: unknown }).result !== null) {
         lies[name]?.(response as never, Number(path.split("/")[2]));
+      }
       return response;
     }
     return { ...honest, ask, pause: () => scene.home.mine(1) };
@@ -147,7 +148,8 @@ describe("Proofs in the browser", () => {
     const old = await scene.indexer.get<Evidence>(`/messages/${id}/evidence`);
     await scene.deliver(id, scene.remote);
     const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
-    const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
+    const source = await proveChain(stale, old.source);
+    const target = await proveChain(stale, old.target);
     expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(CONSISTENT);
     expect(await proveMessage({ ...stale, now: target.time + 601 }, waiting)).to.include({ kind: "unavailable" });
     const withoutVotes = (age: number) =>
@@ -347,8 +349,9 @@ describe("Proofs in the browser", () => {
       return (await scene.message(last)).status !== "sent";
     });
     expect((await scene.indexer.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
-    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
+    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`]) {
       expect(await prove(id)).to.deep.equal(CONSISTENT);
+    }
   });
 
   describe("of a batch", () => {
@@ -367,8 +370,9 @@ describe("Proofs in the browser", () => {
 
     it("know the rollup's storage", async () => {
       const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
-      for (const [name, slot] of Object.entries(ROLLUP_SLOT))
+      for (const [name, slot] of Object.entries(ROLLUP_SLOT)) {
         expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
+      }
       expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);
     });
 

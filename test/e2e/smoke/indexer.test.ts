@@ -363,8 +363,9 @@ describe("The index", () => {
         "/x",
       ],
     };
-    for (const [status, paths] of Object.entries(statuses))
+    for (const [status, paths] of Object.entries(statuses)) {
       for (const path of paths) expect((await indexer.request(path)).status, path).to.equal(Number(status));
+    }
     for (const call of [
       { method: "evm_mine", params: [] },
       { method: "eth_getBlockByNumber", params: ["latest", true] },
@@ -422,8 +423,9 @@ describe("The index", () => {
         JSON.stringify(await of.get(path), (key, value: unknown) => (key === "finalAt" ? undefined : value));
       expect(await read(other), path).to.equal(await read(indexer));
     }
-    for (const path of ["/operations", "/lanes", `/messages/${await scene.lastId(home)}/evidence`])
+    for (const path of ["/operations", "/lanes", `/messages/${await scene.lastId(home)}/evidence`]) {
       await other.get(path);
+    }
   }
 
   it("is rebuilt from the chains when its store is lost, and refuses a store of other chains [INDEXER-3]", async () => {
@@ -458,10 +460,8 @@ describe("The index", () => {
   });
 
   it("stores no logs that a quorum does not confirm, and balances while one chain is read ahead [INDEXER-1]", async () => {
-    const [liar, dead] = [
-      await kept(FaultyEndpoint.before(scene.voted.url)),
-      await kept(FaultyEndpoint.before(scene.voted.url)),
-    ];
+    const liar = await kept(FaultyEndpoint.before(scene.voted.url));
+    const dead = await kept(FaultyEndpoint.before(scene.voted.url));
     liar.set({ kind: "partialLogs" });
     dead.set({ kind: "prunedLogs" });
     const careful = await kept(

@@ -52,8 +52,9 @@ describe("a sequencer that is killed", () => {
       for (let sender = 0; sender < SENDERS; sender++) {
         const nonce = BigInt(run.found.nonces[sender] as string);
         const acknowledged = taken.get(sender);
-        if (acknowledged !== undefined)
+        if (acknowledged !== undefined) {
           expect(nonce > acknowledged, `sender ${sender} after kill ${kill}`).to.equal(true);
+        }
         // Transfer number n has the amount n + 1.
         const sent = (nonce * (nonce + 1n)) / 2n;
         expect(BigInt(run.found.balances[sender] as string)).to.equal(FUNDS - sent);

@@ -49,8 +49,10 @@ for (const [library, parseKeys] of libraries) {
     });
 
     it("refuses true votes of the old set for a block of the new one", () => {
-      const [old, next] = [testValidators(0, 4), testValidators(1, 4)];
-      const [first, second] = [epochHeader(3000, old, 4), epochHeader(4000, next, 4)];
+      const old = testValidators(0, 4);
+      const next = testValidators(1, 4);
+      const first = epochHeader(3000, old, 4);
+      const second = epochHeader(4000, next, 4);
       const finality = trusting(first);
       finality.follow(second, carrierFor(second, old));
       const by = (source: number, voters: readonly TestValidator[]): string =>

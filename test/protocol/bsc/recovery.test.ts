@@ -20,7 +20,8 @@ function later(set: readonly TestValidator[], { signers = set, voters = set.leng
   const epoch = epochHeader(9_000, members);
   const final = { ...at(4045), number: toBeHex(9_100) };
   const votes = {
-    ...{ epoch: { ...epoch, hash: headerHash(epoch) }, final },
+    epoch: { ...epoch, hash: headerHash(epoch) },
+    final,
     carrier: carrierFor(final, signers, (1n << BigInt(voters)) - 1n),
   };
   const keys = { trusted: keysOf(before), known: new Set(keysOf([...before, ...others])) };
@@ -53,7 +54,8 @@ describe("A later validator set after a pause in voting", () => {
 
   it("does not count a trusted validator that has no usable key", () => {
     const keyless = { ...(trusted[20] as TestValidator), blsKey: new Uint8Array(48) };
-    const [signers, before] = [trusted.slice(0, 14), [...trusted.slice(0, 20), keyless]];
+    const signers = trusted.slice(0, 14);
+    const before = [...trusted.slice(0, 20), keyless];
     expect(later([...signers, keyless], { signers, before })).to.equal("UNTRUSTED_SET");
   });
 

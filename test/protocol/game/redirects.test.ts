@@ -13,8 +13,17 @@ describe("A game's redirect URIs [IDENTITY-3]", () => {
   it("can be HTTPS, loopback or a reversed domain name, but nothing that runs code or travels unencrypted", () => {
     expect(REGISTERED.filter(isRedirectUri)).to.deep.equal(REGISTERED);
     const others = [
-      ...["javascript:/a/", "data:/a.b", "file:///a", "ms-msdt:/id", "game:/back", "com.example.game:/a?b"],
-      ...["http://game.example/", "http://127.0.0.1.evil.example/", "https://game.example/#a", "https://[/", ""],
+      "javascript:/a/",
+      "data:/a.b",
+      "file:///a",
+      "ms-msdt:/id",
+      "game:/back",
+      "com.example.game:/a?b",
+      "http://game.example/",
+      "http://127.0.0.1.evil.example/",
+      "https://game.example/#a",
+      "https://[/",
+      "",
     ];
     expect(others.filter(isRedirectUri)).to.deep.equal([]);
   });
@@ -22,9 +31,15 @@ describe("A game's redirect URIs [IDENTITY-3]", () => {
   it("match exactly, except for the port of a loopback IP address", () => {
     const accepted = [...REGISTERED, "http://127.0.0.1:50123/back", "http://[::1]:50123/back"];
     const rejected = [
-      ...["https://game.example:8443/back", "http://localhost:5174/back", "com.example.other:/back"],
-      ...["http://127.0.0.1:1@evil.example/back", "http://127.0.0.1:1.evil.example/back", "http://127.0.0.2/back"],
-      ...["http://127.0.0.1:1/back/more", "http://127.0.0.1:1/back?a", "http://127.0.0.1:65536/back"],
+      "https://game.example:8443/back",
+      "http://localhost:5174/back",
+      "com.example.other:/back",
+      "http://127.0.0.1:1@evil.example/back",
+      "http://127.0.0.1:1.evil.example/back",
+      "http://127.0.0.2/back",
+      "http://127.0.0.1:1/back/more",
+      "http://127.0.0.1:1/back?a",
+      "http://127.0.0.1:65536/back",
     ];
     expect([...accepted, ...rejected].filter((uri) => isRegisteredRedirect(REGISTERED, uri))).to.deep.equal(accepted);
   });

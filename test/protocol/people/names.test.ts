@@ -19,8 +19,9 @@ describe("A name", () => {
 
   it("is refused in any other form, and with letters that only look like a to z", () => {
     const forms = ["", "@", ".cos", "ada@", "ada.eth", "ada@dice.cos", "ada@dice@cos", "one.ada.dice.cos", "@@ada"];
-    for (const text of [...forms, "\u0430da", "\u212Aim", "ad\u200Ba", "ａｄａ", "ada\nbob"])
+    for (const text of [...forms, "\u0430da", "\u212Aim", "ad\u200Ba", "ａｄａ", "ada\nbob"]) {
       expect(ensName(text), text).to.equal(undefined);
+    }
   });
 
   it("has a reason for each invalid label", () => {
@@ -31,8 +32,9 @@ describe("A name", () => {
       character: ["a_b", "Ada"],
       foreign: ["\u0430da", "ada😀"],
     };
-    for (const [kind, some] of Object.entries(labels))
+    for (const [kind, some] of Object.entries(labels)) {
       for (const label of some) expect(labelFault(label)?.kind, label).to.equal(kind);
+    }
     for (const label of ["ada", "a-1", "123", "a".repeat(32)]) expect(labelFault(label), label).to.equal(undefined);
   });
 

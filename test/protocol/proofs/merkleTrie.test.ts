@@ -118,10 +118,11 @@ describe("proveTrieValue", () => {
       encodeRlp(["0x40", "0x01"]),
     ];
     nodes.push(encodeRlp(["0x00", long(1)]), encodeRlp(["0x0f", "0x01"]));
-    for (const node of nodes)
+    for (const node of nodes) {
       expect(
         rejected(() => proveTrieValue(keccak256(node), long(1), [node])),
         node,
       ).to.equal(true);
+    }
   });
 });

@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
 
-const [NOW, DAY] = [1_000, 86_400];
+const NOW = 1_000;
+const DAY = 86_400;
 const parse = (entry: object, file: object = {}) =>
   parseDistribution(
     { supply: "10.1", allocations: [{ label: "Team", to: "ada", share: "100%", ...entry }], ...file },

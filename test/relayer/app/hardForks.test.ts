@@ -43,16 +43,21 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
 
   const providers = () => endpoints.map(({ url }, at) => ({ url, operator: `provider-${at}` }));
   const chainFile = ({ chainId = 56, contracts = HOME, ...change }: Record<string, unknown>) => ({
-    ...{ name: "bsc", deployment: writeDeploymentFile(chainId as number, contracts as typeof HOME) },
-    ...{ rpcUrls: providers(), votes, ...change },
+    name: "bsc",
+    deployment: writeDeploymentFile(chainId as number, contracts as typeof HOME),
+    rpcUrls: providers(),
+    votes,
+    ...change,
   });
   const configOf = (chain: Record<string, unknown> = {}, change: object = {}): RelayerConfig =>
     parseConfig(stringify({ operator: "one", chains: [chainFile(chain)], ...change }), temporaryFolder("forks-"));
   const chainOf = (chain: Record<string, unknown> = {}): ChainConfig => configOf(chain).chains[0] as ChainConfig;
   const siteWith = async (chain: Record<string, unknown>) =>
     siteOf({
-      ...{ chains: [chainFile(chain)], monitor: { port: await freePort() } },
-      ...{ sequencer: { sender: key }, sponsor: { sender: key } },
+      chains: [chainFile(chain)],
+      monitor: { port: await freePort() },
+      sequencer: { sender: key },
+      sponsor: { sender: key },
     });
 
   /** Returns the keys that a configuration is rejected for. */
@@ -67,7 +72,9 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
 
   /** Runs the watcher once for each list of `eth_config` results. */
   async function watch(chain: ChainConfig, rounds: unknown[][]): Promise<{ metrics: string; lines: string[] }> {
-    const [metrics, lines, end] = [new Metrics(), [] as string[], new AbortController()];
+    const metrics = new Metrics();
+    const lines = [] as string[];
+    const end = new AbortController();
     const log = createLog({ operator: "one", level: "warn" }, { write: (line) => void lines.push(line) });
     results = rounds.shift() ?? [];
     const sleep = async (): Promise<void> => (rounds.length === 0 ? end.abort() : void (results = rounds.shift()!));
@@ -165,7 +172,8 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     const config = { ...fallback, roles: { ...fallback.roles, ...settings.roles } };
     const log = createLog({ operator: "one", level: "silent" }, process.stdout);
     const relayer = await startRelayer({ ...config, api: { ...config.api, ...settings.api } }, log, undefined);
-    const [end, store] = [new AbortController(), await Store.open({ sqlite: ":memory:" })];
+    const end = new AbortController();
+    const store = await Store.open({ sqlite: ":memory:" });
     // The first part is the monitor.
     const monitoring = relayer.parts[0]?.(end.signal);
     const edited = configOf({ contracts: {} }, { api: settings.api });

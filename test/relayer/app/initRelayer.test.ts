@@ -81,7 +81,8 @@ describe("relayer init", () => {
   });
 
   it("enters each key once into a network's values, keeps their comments, and replaces no other key", async () => {
-    const [one, two] = [computeAddress(id("one")), computeAddress(id("two"))];
+    const one = computeAddress(id("one"));
+    const two = computeAddress(id("two"));
     const values = join(folder, "bscTestnet.yaml");
     copyFileSync("deploy/networks/bscTestnet.yaml", values);
     const before = { text: readFileSync(values, "utf8"), ...networkSettings("bscTestnet", {}, folder) };

@@ -26,7 +26,8 @@ const { signal } = new AbortController();
 const OPTIONS = { prompt: undefined, warn: () => undefined };
 
 describe("A rotation to a remote signing key", () => {
-  const [old, next] = [attesters()[0]!, namedWallet("the next signing key")];
+  const old = attesters()[0]!;
+  const next = namedWallet("the next signing key");
   const keys = { signer: old.address, nextSigner: next.address };
   let [endpoint, store, signer] = [] as unknown as [InProcessEndpoint, Store, RemoteSigner];
   let [deployment, config] = [] as unknown as [Deployment, RelayerConfig];
@@ -38,9 +39,12 @@ describe("A rotation to a remote signing key", () => {
     const folder = temporaryFolder("key-rotation-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.deploymentFile));
     const file = {
-      ...{ operator: "one", roles: { attestor: true }, api: { port: 0 } },
+      operator: "one",
+      roles: { attestor: true },
+      api: { port: 0 },
       chains: [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }],
-      ...{ signer: { privateKey: old.privateKey }, nextSigner: signer.source },
+      signer: { privateKey: old.privateKey },
+      nextSigner: signer.source,
     };
     config = parseConfig(stringify(file), folder);
   });
@@ -102,7 +106,8 @@ describe("A rotation to a remote signing key", () => {
   it("keeps the old key while a gateway has yet to reach the epochs that contain it", async () => {
     await register(next);
     await publish();
-    const [home, behind] = [new ChainAccess(config.chains[0]!), new ChainAccess(config.chains[0]!)];
+    const home = new ChainAccess(config.chains[0]!);
+    const behind = new ChainAccess(config.chains[0]!);
     behind.currentEpoch = async () => ({ epoch: 1n, validUntil: 0n, signers: [attesters()[1]!.address] });
     expect((await readKeyRotation([home], keys, signal))?.stage).to.equal("complete");
     expect((await readKeyRotation([home, behind], keys, signal))?.summary).to.contain("is still at epoch 1");

@@ -15,14 +15,14 @@ const addressOf = (byte: string): string => `0x${byte.repeat(20)}`;
 const HOME_CONTRACTS = {
   Gateway: { address: addressOf("AA"), block: 5 },
   Rollup: { address: addressOf("dd"), block: 7 },
-  ...{ ValidatorRegistry: addressOf("01"), Liveness: addressOf("02") },
-  ...{ StateChannels: addressOf("cc"), COSStaking: addressOf("03") },
+  ValidatorRegistry: addressOf("01"),
+  Liveness: addressOf("02"),
+  StateChannels: addressOf("cc"),
+  COSStaking: addressOf("03"),
 };
-const [LEFT, RIGHT, HOME] = [
-  writeDeploymentFile(31337),
-  writeDeploymentFile(31338),
-  writeDeploymentFile(31337, HOME_CONTRACTS),
-];
+const LEFT = writeDeploymentFile(31337);
+const RIGHT = writeDeploymentFile(31338);
+const HOME = writeDeploymentFile(31337, HOME_CONTRACTS);
 
 /** Returns the path of a record after a change of its text. */
 function spoiled(change: (text: string) => string): string {
@@ -257,8 +257,12 @@ describe("relayer configuration", () => {
   it("takes the chain id, addresses and first blocks from a record beside the file", () => {
     const chains = [{ name: "home", deployment: "record.json", rpcUrls: ["http://127.0.0.1:8545"] }];
     expect(parseConfig(stringify({ operator: "one", chains }), dirname(HOME)).chains[0]).to.deep.include({
-      ...{ chainId: 31337n, gateway: addressOf("aa"), startBlock: 5n },
-      ...{ registry: addressOf("01"), liveness: addressOf("02"), stateChannels: addressOf("cc") },
+      chainId: 31337n,
+      gateway: addressOf("aa"),
+      startBlock: 5n,
+      registry: addressOf("01"),
+      liveness: addressOf("02"),
+      stateChannels: addressOf("cc"),
     });
   });
 
@@ -382,9 +386,13 @@ describe("relayer configuration", () => {
   });
 
   it("moves the store to the database of a shared log, unless it is named or other roles use it", () => {
-    const [log, other] = ["postgres://127.0.0.1/log", "postgres://127.0.0.1/other"];
+    const log = "postgres://127.0.0.1/log";
+    const other = "postgres://127.0.0.1/other";
     const shared = (changes: object = {}, postgres = log): Document => ({
-      ...{ operator: "one", roles: { sequencer: true }, send: true, sender: { privateKey: KEY } },
+      operator: "one",
+      roles: { sequencer: true },
+      send: true,
+      sender: { privateKey: KEY },
       chains: [{ name: "home", deployment: HOME, rpcUrls: ["http://127.0.0.1:8545"] }],
       rollup: { sequencer: { postgres } },
       ...changes,

@@ -59,8 +59,14 @@ describe("the relayer's monitor", () => {
     const both = <T>(value: T): ReadonlyMap<bigint, T> => new Map(config.chains.map(({ chainId }) => [chainId, value]));
     await monitor(
       {
-        ...{ config, metrics, readiness, clock, sender: SENDER, onPeers: () => undefined },
-        ...{ readers: both(reader), access: both(access) },
+        config,
+        metrics,
+        readiness,
+        clock,
+        sender: SENDER,
+        onPeers: () => undefined,
+        readers: both(reader),
+        access: both(access),
         store: { check: checked, transactions: store.transactions },
       },
       stop.signal,

@@ -17,7 +17,9 @@ describe("A relayer's backup", () => {
     const config = join(temporaryFolder("relayer-data-"), "relayer.yaml");
     const deployment = writeDeploymentFile(31_337, { Rollup: `0x${"dd".repeat(20)}` });
     const settings = {
-      ...{ operator: "one", store: { sqlite: "data/relayer.sqlite" }, roles: { certifier: true } },
+      operator: "one",
+      store: { sqlite: "data/relayer.sqlite" },
+      roles: { certifier: true },
       chains: [{ name: "home", deployment, rpcUrls: ["http://127.0.0.1:1"] }],
       signer: { privateKey: `0x${"11".repeat(32)}` },
     };

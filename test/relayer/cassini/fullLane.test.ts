@@ -29,8 +29,9 @@ describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
     const fixture = await load(deployGateway);
     const { gateway, remote } = fixture;
     const reverting = (await deploy<ReceiverMock>("ReceiverMock")).target as string;
-    for (let count = 0; count < 256; count++)
+    for (let count = 0; count < 256; count++) {
       remote.send({ recipient: reverting, gasLimit: 5_000n, payload: PAYLOAD.revert });
+    }
     expect(await deliver(fixture)).to.deep.include({ messages: 256 });
     remote.send({ recipient: PAYOUT, gasLimit: 0n, payload: `0x${"ff".repeat(LIMITS.maxBytes)}` });
     expect(await deliver(fixture)).to.deep.include({ messages: 1 });

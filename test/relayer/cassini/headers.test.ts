@@ -54,7 +54,8 @@ describe("advance", () => {
   function headersByDefinition(to: bigint, headerInterval: bigint) {
     const headers = [];
     for (let block = headerInterval; block <= to; block += headerInterval) {
-      const [now, before] = [chain.headerAt(block), chain.headerAt(block - headerInterval)];
+      const now = chain.headerAt(block);
+      const before = chain.headerAt(block - headerInterval);
       const changed = now.toSeq !== before.toSeq || now.ackSeq !== before.ackSeq || now.epoch !== before.epoch;
       if (changed && (now.toSeq > 0n || now.ackSeq > 0n)) headers.push(now);
     }

@@ -9,10 +9,8 @@ import { FakeChain, THERE } from "./support/fakeChain";
 const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
 /** Carol never runs, so every quorum needs the signatures of Alice and Bob. */
-const [OLD_SET, NEW_SET] = [
-  ["alice", "bob", "carol"],
-  ["alice's next key", "bob", "carol"],
-];
+const OLD_SET = ["alice", "bob", "carol"];
+const NEW_SET = ["alice's next key", "bob", "carol"];
 
 describe("A relayer with two signing keys", () => {
   let [here, there] = [] as unknown as [FakeChain, FakeChain];

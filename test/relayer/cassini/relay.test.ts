@@ -364,7 +364,8 @@ describe("runCassini over two model chains", () => {
   it("keeps a signature of its own key that a peer knows and that conflicts with its database", async () => {
     const [alice] = operators as [Operator];
     here.settle();
-    const [header, target] = [here.headerAt(here.head), targetOf(THERE)];
+    const header = here.headerAt(here.head);
+    const target = targetOf(THERE);
     const { attestations, evidence } = await alice.open();
     await attestations.sign(THERE, header, alice.signer);
     const twin = { ...header, sourceBlock: header.sourceBlock + 1n, acc: `0x${"11".repeat(32)}` };
@@ -418,7 +419,8 @@ describe("runCassini over two model chains", () => {
     here.settle();
     const target = targetOf(THERE);
     const header = here.headerAt(here.head);
-    const [dave, stranger] = [attestationSigner("dave"), attestationSigner("stranger")];
+    const dave = attestationSigner("dave");
+    const stranger = attestationSigner("stranger");
     const forged = { header, target, signer: dave.address, signature: stranger.signHeader(header, target) };
     const foreign = { header, target, signer: stranger.address, signature: stranger.signHeader(header, target) };
     const elsewhere = { ...forged, target: { ...target, chainId: 56n } };

@@ -23,7 +23,8 @@ async function backUpOperator({ name, database }: Operator): Promise<string> {
   await writeKeystore(path("signer.json"), walletOf(name).privateKey, "password", { light: true });
   await writeFile(path("signer.password"), "password");
   const settings = {
-    ...{ operator: name, store: { sqlite: database } },
+    operator: name,
+    store: { sqlite: database },
     chains: [{ name: "here", deployment: writeDeploymentFile(31_337), rpcUrls: ["http://127.0.0.1:1"] }],
     signer: { keystore: "signer.json", passwordFile: "signer.password" },
   };
@@ -63,7 +64,10 @@ describe("an attestor that is restored from an online backup", () => {
 
   async function start(operator: Operator, others: readonly Operator[]): Promise<void> {
     const access = (chain: FakeChain): CassiniChain => ({
-      ...{ reader: chain, startBlock: 0n, pollMs: 20, payout: walletOf(operator.name).address },
+      reader: chain,
+      startBlock: 0n,
+      pollMs: 20,
+      payout: walletOf(operator.name).address,
     });
     const chains = new Map([
       [31337n, access(here)],
@@ -86,7 +90,9 @@ describe("an attestor that is restored from an online backup", () => {
 
   /** Alice signs, is backed up, signs more, and loses her store. */
   async function lostAfterBackup() {
-    const [alice, bob, carol] = [await opened("alice"), await opened("bob"), await opened("carol")];
+    const alice = await opened("alice");
+    const bob = await opened("bob");
+    const carol = await opened("carol");
     await Promise.all(
       [alice, bob, carol].map((each) =>
         start(

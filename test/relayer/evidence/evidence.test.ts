@@ -100,7 +100,8 @@ describe("A relayer that sees a validator misbehave", () => {
 
   /** Posts an invalid batch and a descendant. `refute` rolls both back. */
   async function invalidBatches() {
-    const [{ rollup }, layer2] = [lane, await lane.layer2.copy()];
+    const { rollup } = lane;
+    const layer2 = await lane.layer2.copy();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const descendant = await layer2.run([bodyOf(layer2, 0)]);
     const refute = async (): Promise<void> => {
@@ -130,7 +131,8 @@ describe("A relayer that sees a validator misbehave", () => {
 
     for (const [offense, code, contents] of offenses) {
       it(`stores evidence of ${offense}, and submits it after a restart with submitEvidence [EVIDENCE-1]`, async () => {
-        const [relayer, sent] = [await scene.startRelayer(), await sentBy(9)];
+        const relayer = await scene.startRelayer();
+        const sent = await sentBy(9);
         serve(OFFENDER, ...contents());
         expect(await relayer.detect()).to.deep.equal([offense]);
         expect([await report(relayer), await sentBy(9)]).to.deep.equal([[], sent]);
@@ -177,8 +179,9 @@ describe("A relayer that sees a validator misbehave", () => {
       await relayer.watch();
       const { db } = relayer.store.engine;
       await db.deleteFrom("messages").where("seq", "<=", 259n).execute();
-      for (const table of ["results", "attestations", "evidence_candidates"] as const)
+      for (const table of ["results", "attestations", "evidence_candidates"] as const) {
         await db.deleteFrom(table).execute();
+      }
       const { invalidHead, invalidResult } = OFFENCE;
       expect([...(await report(relayer))].sort()).to.deep.equal([
         invalidHead,
@@ -209,16 +212,19 @@ describe("A relayer that sees a validator misbehave", () => {
 
     it("ignores a signature whose s is too high for the contracts, which would shield its signer", async () => {
       // With the nonce 1, r is the generator's x coordinate, and the key for any s is (s - digest) / r.
-      const [content, s] = [rotation(REMOTE, 9n), N / 2n + 1n];
+      const content = rotation(REMOTE, 9n);
+      const s = N / 2n + 1n;
       const r = dataSlice(SigningKey.computePublicKey(toBeHex(1, 32)), 1, 33);
       let secret = (s + 2n * N - BigInt(digestOf(content))) % N;
       for (
         let [base, exponent] = [BigInt(r), N - 2n];
         exponent > 0n;
         [base, exponent] = [base ** 2n % N, exponent / 2n]
-      )
+      ) {
         if (exponent % 2n === 1n) secret = (secret * base) % N;
-      const [key, operator] = [new Wallet(toBeHex(secret, 32)), (await parts()).operators[0]!];
+      }
+      const key = new Wallet(toBeHex(secret, 32));
+      const operator = (await parts()).operators[0]!;
       const registry = lane.deployment.validatorRegistry!.connect(operator);
       const consent = key.signingKey.sign(await registry.signerClaimDigest(operator, key.address)).compactSerialized;
       await registry.setSigner(key.address, consent);
@@ -312,7 +318,8 @@ describe("A relayer that sees a validator misbehave", () => {
 
     it("proves a forged delivery on the home chain when a signer later signs the real header", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
-      const [forged, real] = [lane.remote.copy(), lane.remote.copy()];
+      const forged = lane.remote.copy();
+      const real = lane.remote.copy();
       forged.send({ recipient: REMOTE.gateway, reclaimable: true, deadline: 1n });
       real.send({ recipient: REMOTE.gateway });
       const delivery = forged.delivery(attesters(), { from: BigInt(forged.messages.length) });
@@ -419,7 +426,8 @@ describe("A relayer that sees a validator misbehave", () => {
     beforeEach(() => serve(OFFENDER, rotation(REMOTE)));
 
     it("never reports its own validator, even for a key that it has replaced [EVIDENCE-4]", async () => {
-      const [key, operator] = [namedWallet("replacement"), (await parts()).operators[0]!];
+      const key = namedWallet("replacement");
+      const operator = (await parts()).operators[0]!;
       const registry = lane.deployment.validatorRegistry!.connect(operator);
       const consent = key.signingKey.sign(await registry.signerClaimDigest(operator, key.address)).compactSerialized;
       await registry.setSigner(key.address, consent);
@@ -456,7 +464,8 @@ describe("A relayer that sees a validator misbehave", () => {
       const { url } = await scene.startEndpoint((method, result) =>
         method === "eth_estimateGas" && isTooLow ? "0xc350" : result,
       );
-      const [relayer, sent] = [await scene.startRelayer({ submitEvidence: true, rpcUrls: [url] }), await sentBy(9)];
+      const relayer = await scene.startRelayer({ submitEvidence: true, rpcUrls: [url] });
+      const sent = await sentBy(9);
       await relayer.detect();
       expect(await report(relayer)).to.deep.equal([]);
       isTooLow = false;

@@ -156,16 +156,25 @@ export class TestRelayer {
     const { scene } = this;
     const { key, rpcUrls: endpoints = [scene.endpoint.url], sender = 9 } = options;
     await (this.store as Store | undefined)?.close();
-    const [store, metrics] = [await Store.open({ sqlite: this.sqlite }), new Metrics()];
+    const store = await Store.open({ sqlite: this.sqlite });
+    const metrics = new Metrics();
     const config = this.configOf(options);
     const access = { chainId: HOME, endpoints, timeoutMs: 60_000 };
     const reader = new EndpointQuorum({ ...access, quorum: Math.floor(endpoints.length / 2) + 1, finality: "latest" });
     const txManager = new SimpleTxManager({
-      ...{ ...access, signer: accountOf(sender), store: store.transactions, clock: realClock },
-      ...{ fees: { maxGasPrice: 100_000_000_000n }, pollMs: 5 },
+      ...access,
+      signer: accountOf(sender),
+      store: store.transactions,
+      clock: realClock,
+      fees: { maxGasPrice: 100_000_000_000n },
+      pollMs: 5,
     });
     const context: EvidenceContext = {
-      ...{ config, store, metrics, clock: scene, peers: new PeerList(config) },
+      config,
+      store,
+      metrics,
+      clock: scene,
+      peers: new PeerList(config),
       log: createLog({ operator: "one", level: "silent" }, { write: () => undefined }),
       signers: key === undefined ? [] : [new KeySigner(key.privateKey)],
       readers: new Map([
@@ -222,8 +231,12 @@ export class TestRelayer {
   private configOf({ submitEvidence = false, hasHome = true }: RelayerOptions): RelayerConfig {
     const { deploymentFile, endpoint, peer, lanes } = this.scene;
     const file = {
-      ...{ operator: "one", roles: { deliverer: true }, peers: { static: [peer.url] } },
-      ...{ send: true, submitEvidence, sender: { privateKey: accountOf(9).privateKey } },
+      operator: "one",
+      roles: { deliverer: true },
+      peers: { static: [peer.url] },
+      send: true,
+      submitEvidence,
+      sender: { privateKey: accountOf(9).privateKey },
       chains: [{ name: "home", deployment: deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }],
     };
     const config = parseConfig(stringify(file), "/");

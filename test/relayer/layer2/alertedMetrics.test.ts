@@ -28,7 +28,9 @@ describe("the metrics that layer 2's alerts read", () => {
   });
 
   it("show a sequencer's unposted batches after a restart", async () => {
-    const [chain, directory, metrics] = [new MemoryChain(), newDirectory(), new Metrics()];
+    const chain = new MemoryChain();
+    const directory = newDirectory();
+    const metrics = new Metrics();
     const observe = sequencerObserver({ log, metrics, clock });
     const first = await start(chain, directory, { send: false });
     await until("the first batch is sealed", () => first.sequencer.progress.sealed > 0n);

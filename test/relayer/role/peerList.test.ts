@@ -9,10 +9,8 @@ describe("PeerList", () => {
     const list = new PeerList({ api, peers, chains: [] });
     let made = 0;
     const present = list.madeBy((publicUrl) => ({ publicUrl, number: ++made }), ["https://more"]);
-    const [one, more] = [
-      { publicUrl: "https://one", number: 1 },
-      { publicUrl: "https://more", number: 2 },
-    ];
+    const one = { publicUrl: "https://one", number: 1 };
+    const more = { publicUrl: "https://more", number: 2 };
     expect(present()).to.deep.equal([one, more]);
     list.announce(["https://own", "https://two", "https://one"]);
     expect(present()).to.deep.equal([one, { publicUrl: "https://two", number: 3 }, more]);

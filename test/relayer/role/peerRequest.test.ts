@@ -28,8 +28,9 @@ describe("A request to a URL that a validator has registered", () => {
 
   it("reaches this machine in no spelling, nor by a name whose connection is open", async () => {
     expect(await outcome("localhost", { api: { publicUrl: "http://localhost:1" } })).to.equal("reached");
-    for (const host of ["localhost", "127.0.0.1", "2130706433", "0x7f.1", "0.0.0.0", "[::1]", "[::ffff:127.0.0.1]"])
+    for (const host of ["localhost", "127.0.0.1", "2130706433", "0x7f.1", "0.0.0.0", "[::1]", "[::ffff:127.0.0.1]"]) {
       expect(await outcome(host), host).to.equal("PrivateIpError");
+    }
   });
 
   it("reaches the host of a listed peer, and that of a node only on a test network", async () => {

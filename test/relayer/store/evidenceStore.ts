@@ -11,8 +11,10 @@ const { address: SIGNER } = testSigner("offender");
 const TARGET = { chainId: LANE.targetChainId, gateway: LANE.targetGateway.toLowerCase() };
 
 const statementAt = (block: bigint, signer = SIGNER): Attestation => ({
-  ...{ header: headerAt(block, 1n, id("acc")), target: TARGET },
-  ...{ signer, signature: `0x${"11".repeat(64)}` },
+  header: headerAt(block, 1n, id("acc")),
+  target: TARGET,
+  signer,
+  signature: `0x${"11".repeat(64)}`,
 });
 
 /** @param another Opens the same database as a second process would. */
@@ -20,13 +22,17 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
   describe("evidence", () => {
     const { first, last, failures, payout } = resultAt(1n, 1n, 2n, 2n ** 255n);
     const evidence = {
-      ...{ validator: testSigner("validator").address, offense: "false_acknowledgments", isOwn: false },
-      ...{ statements: [statementAt(2n ** 64n - 1n)], foundAt: 1_700_000_000_000 },
+      validator: testSigner("validator").address,
+      offense: "false_acknowledgments",
+      isOwn: false,
+      statements: [statementAt(2n ** 64n - 1n)],
+      foundAt: 1_700_000_000_000,
       excerpt: { resAcc: id("head"), records: [{ first, last, failures, payout }] },
     };
 
     it("keeps one entry per validator, which only replaces an expired one", async () => {
-      const [one, two] = [store().evidence, (await another()).evidence];
+      const one = store().evidence;
+      const two = (await another()).evidence;
       const newer = { ...evidence, offense: "false_messages", excerpt: undefined };
       expect([await one.add(evidence), await two.add(newer)]).to.deep.equal([true, false]);
       expect(await two.all()).to.deep.equal([{ ...evidence, status: "open" }]);

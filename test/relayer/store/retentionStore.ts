@@ -17,7 +17,8 @@ import { LANE, headerAt, messagesUpTo, resultAt } from "../../support/store/stor
 
 const TARGET = laneTarget(LANE);
 const ROLLUP = { chainId: 31_337n, rollup: "0x00000000000000000000000000000000000000AB" };
-const [OWN, PEER] = [new KeySigner(id("own")), new KeySigner(id("peer"))];
+const OWN = new KeySigner(id("own"));
+const PEER = new KeySigner(id("peer"));
 const ACCOUNT = { chainId: 31_337n, sender: OWN.address };
 
 const range = (first: bigint, last: bigint): bigint[] =>
@@ -27,8 +28,10 @@ const range = (first: bigint, last: bigint): bigint[] =>
 const headerOf = (n: bigint): Header => headerAt(10n * n, n, id(`acc ${n}`), n, id(`res ${n}`));
 
 const signedBy = (key: KeySigner, header: Header) => ({
-  ...{ header, target: TARGET },
-  ...{ signer: key.address, signature: key.signHeader(header, TARGET) },
+  header,
+  target: TARGET,
+  signer: key.address,
+  signature: key.signHeader(header, TARGET),
 });
 
 const codeOf = (signing: Promise<unknown>): Promise<unknown> =>
@@ -52,8 +55,10 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
         for (const n of range(1n, 5n)) {
           const header = headerOf(n);
           await blocks.record(LANE, {
-            ...{ cursor: header.sourceBlock, header },
-            ...{ messages: messagesUpTo(n, n), results: [resultAt(n, n, n)] },
+            cursor: header.sourceBlock,
+            header,
+            messages: messagesUpTo(n, n),
+            results: [resultAt(n, n, n)],
           });
           await attestations.sign(LANE, header, OWN);
           await attestations.collect(LANE, [signedBy(PEER, header)], 9);
@@ -167,7 +172,8 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
     });
 
     it("takes small steps, also when two processes prune at once", async () => {
-      const [{ rollup, retention }, other] = [store(), await another()];
+      const { rollup, retention } = store();
+      const other = await another();
       const last = BigInt(3 * ROWS_PER_STEP);
       await rollup.keepEntries(ROLLUP, new Map(range(0n, last).map((number) => [number, Uint8Array.of(1)])), 1n);
       await retention.pruneEntries(ROLLUP, { position: last, time: START });
@@ -192,7 +198,8 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       store().transaction(async ({ transactions }) => {
         const request = { ...ACCOUNT, key: `${nonce}`, to: ROLLUP.rollup, data: "0x1234", gasLimit: 1n, createdAt: 0 };
         const row = await transactions.reserve({ ...request, value }, nonce);
-        const [hash, fees] = [id(`${nonce}`), { maxFeePerGas: 1n, maxPriorityFeePerGas: 1n }];
+        const hash = id(`${nonce}`);
+        const fees = { maxFeePerGas: 1n, maxPriorityFeePerGas: 1n };
         await transactions.addAttempt(row, { hash, raw: "0x02", nonce, kind: "call", createdAt: 0, ...fees });
         if (status === "abandoned") await transactions.settleAbandoned(row);
         const outcome = { hash, succeeded: nonce % 2n === 0n, blockNumber: nonce, gasUsed: 1n };

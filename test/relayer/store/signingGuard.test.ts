@@ -171,8 +171,10 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     const store = await Store.open({ sqlite: join(temporaryFolder("signing-guard-"), "relayer.sqlite") });
     try {
       const [lane, anew] = SOURCE_GATEWAYS.map((sourceGateway) => ({
-        ...{ sourceChainId: 56n, sourceGateway },
-        ...{ targetChainId: home.chainId, targetGateway: home.gateway },
+        sourceChainId: 56n,
+        sourceGateway,
+        targetChainId: home.chainId,
+        targetGateway: home.gateway,
       })) as [LaneEnds, LaneEnds];
       await store.attestations.sign(lane, header({ source: 56n }), signer);
       const error = await store.attestations

@@ -455,7 +455,9 @@ function shouldBehaveLikeAStore(
     it("keeps no more headers that a signer invents than there is room for, and all that are true", async () => {
       const peer = testSigner("two");
       const attest = (header: Header) => ({
-        ...{ header, target: TARGET, signer: peer.address },
+        header,
+        target: TARGET,
+        signer: peer.address,
         signature: peer.signHeader(header, TARGET),
       });
       const kept = async () => (await store.attestations.bySigner(LANE, peer.address, 0n, 100)).length;
@@ -593,7 +595,8 @@ function shouldBehaveLikeAStore(
     it("has a channel looked at when it is due, was named, or got a newer state", async () => {
       const due = async (now: number): Promise<string[]> =>
         (await store.channels.due(CONTRACT, now, 10)).map(({ channelId }) => channelId);
-      const [one, two] = [state("one", 1n), state("two", 1n)];
+      const one = state("one", 1n);
+      const two = state("two", 1n);
       await store.channels.keep(CONTRACT, one, 1);
       await store.channels.keep(CONTRACT, two, 1);
       expect(await due(0)).to.have.members([id("one"), id("two")]);
@@ -827,7 +830,8 @@ describe("Store", () => {
 
     it("tells a process of what another one has signed, also after it was cut off", async () => {
       const location = await freshLocation();
-      const [one, other] = [await Store.open(location), await Store.open(location)];
+      const one = await Store.open(location);
+      const other = await Store.open(location);
       const engine = openPostgres<Schema>(location.postgres, () => undefined);
       try {
         let heard = 0;

@@ -3,7 +3,8 @@ import { FairQueue } from "../../../runtime/async/fairQueue";
 
 describe("A fair line", () => {
   it("runs one job at a time, one of each client in turn, and goes on after a failure [KEEPER-5]", async () => {
-    const [queue, steps] = [new FairQueue(), [] as string[]];
+    const queue = new FairQueue();
+    const steps = [] as string[];
     const job = (name: string) => async (): Promise<void> => {
       steps.push(name);
       await new Promise(setImmediate);

@@ -9,7 +9,8 @@ describe("insisting on an answer", () => {
 
   /** Calls a function that fails with these errors in turn, and then answers. */
   async function ask(errors: readonly Error[], end = new AbortController()) {
-    const [left, seen] = [[...errors], [] as unknown[]];
+    const left = [...errors];
+    const seen = [] as unknown[];
     const question = async (): Promise<string> => {
       const error = left.shift();
       if (error !== undefined) throw error;
@@ -42,7 +43,8 @@ describe("insisting on an answer", () => {
 
 describe("repeating a step", () => {
   it("goes on after an error, with longer pauses each time, and ends by a fatal one", async () => {
-    const [passing, fatal] = [new Error("passing"), new Error("fatal")];
+    const passing = new Error("passing");
+    const fatal = new Error("fatal");
     const errors = [passing, passing, passing, fatal, passing];
     const pauses: number[] = [];
     const step = async (): Promise<void> => {
@@ -51,7 +53,8 @@ describe("repeating a step", () => {
     };
     const options = {
       clock: { ...systemClock, sleep: async () => undefined },
-      ...{ backoffMs: 10, maxBackoffMs: 30 },
+      backoffMs: 10,
+      maxBackoffMs: 30,
       onError: (_: unknown, retryInMs: number) => pauses.push(retryInMs),
       isFatal: (error: unknown) => error === fatal,
     };

@@ -33,8 +33,11 @@ function write(folder: string, files: Readonly<Record<string, string | Uint8Arra
 /** Creates a folder with a configuration, a key and some data, and plans its backup. */
 function installation(more: (folder: string) => readonly DataItem[] = () => []) {
   const folder = write(temporaryFolder("installed-"), {
-    ...{ "relayer.yaml": CONFIG, "keys/a.json": "the keystore", "keys/a.password": "the keystore's password" },
-    ...{ "data/files/large": randomBytes(200_000), "data/files/empty": "" },
+    "relayer.yaml": CONFIG,
+    "keys/a.json": "the keystore",
+    "keys/a.password": "the keystore's password",
+    "data/files/large": randomBytes(200_000),
+    "data/files/empty": "",
   });
   const items = [plainFiles(join(folder, "data/files")), ...more(folder)];
   const plan: BackupPlan = { program: "relayer", config: join(folder, "relayer.yaml"), items, notes: [] };
@@ -46,7 +49,8 @@ const restoreInto = (folder: string, file: string, options = {}) =>
 
 /** Restores these bytes, checks that nothing was written in or next to the target, and returns the error's code. */
 async function rejectionOf(bytes: Uint8Array, options = {}): Promise<string> {
-  const [file, parent] = [join(temporaryFolder("bytes-"), "backup"), temporaryFolder("target-")];
+  const file = join(temporaryFolder("bytes-"), "backup");
+  const parent = temporaryFolder("target-");
   writeFileSync(file, bytes);
   const code = await codeOf(restoreInto(join(parent, "inner"), file, options));
   expect(readdirSync(parent)).to.deep.equal([]);
@@ -73,8 +77,9 @@ describe("A backup", () => {
     const file = await backUp(plan);
     const restored = dirname(await restoreElsewhere(file));
     expect(filesIn(restored)).to.deep.equal(filesIn(folder));
-    for (const path of [file, ...Object.keys(filesIn(restored)).map((name) => join(restored, name))])
+    for (const path of [file, ...Object.keys(filesIn(restored)).map((name) => join(restored, name))]) {
       expect(statSync(path).mode, path).to.equal(privateFileMode());
+    }
   });
 
   it("opens only with its password, which must not be short", async () => {
@@ -112,7 +117,8 @@ describe("A backup", () => {
     const { folder, plan } = installation(() => [plainFiles(join(outside, "site/facts"))]);
     const settings = {
       chains: [{ deployment: join(outside, "bsc.json") }],
-      ...{ directory: join(outside, "site"), signer: { keystore: join(folder, "keys/a.json") } },
+      directory: join(outside, "site"),
+      signer: { keystore: join(folder, "keys/a.json") },
     };
     writeFileSync(plan.config, JSON.stringify(settings));
     const config = join(temporaryFolder("target-"), "relayer.yaml");
@@ -178,7 +184,8 @@ describe("A backup", () => {
 });
 
 describe("A restore", () => {
-  let [file, bytes] = ["", Buffer.alloc(0)];
+  let file = "";
+  let bytes = Buffer.alloc(0);
   before(async () => (bytes = readFileSync((file = await backUp(installation().plan)))));
 
   it("changes nothing if a different file, or a database's journal, is in the way", async () => {
@@ -205,8 +212,9 @@ describe("A restore", () => {
       Buffer.from(bytes).fill(bytes[at]! ^ 2, at, at + 1),
     );
     const parts = [bytes.subarray(0, one), bytes.subarray(two, three), bytes.subarray(one, two), bytes.subarray(three)];
-    for (const damaged of [...cut, ...changed, Buffer.concat(parts), Buffer.concat([bytes, Buffer.of(0)])])
+    for (const damaged of [...cut, ...changed, Buffer.concat(parts), Buffer.concat([bytes, Buffer.of(0)])]) {
       expect(await rejectionOf(damaged)).to.equal("BACKUP_DAMAGED");
+    }
   });
 
   it("rejects paths that leave the folder, links and malformed contents from someone who has the password", async () => {
@@ -216,7 +224,10 @@ describe("A restore", () => {
       ...[{ link: "/etc/passwd" }, { mode: 0o4755 }, { size: 2 ** 40 }, { size: -1 }].map((more) =>
         forged([{ name: "a", ...more }]),
       ),
-      ...[forged([], {}, []), forged([], {}, [null, null]), forged([], { config: "none" }), encrypted(randomBytes(99))],
+      forged([], {}, []),
+      forged([], {}, [null, null]),
+      forged([], { config: "none" }),
+      encrypted(randomBytes(99)),
     ];
     for (const [at, each] of hostile.entries()) {
       // The configuration is restored under its name in the backup, so that `c/d` collides with it.

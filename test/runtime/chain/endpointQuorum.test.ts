@@ -249,7 +249,12 @@ describe("EndpointQuorum", () => {
     });
 
     const state = {
-      ...{ acc: id("acc"), toSeq: 7n, headerInterval: 4n, ackSeq: 9n, resAcc: id("resAcc"), epoch: 3n },
+      acc: id("acc"),
+      toSeq: 7n,
+      headerInterval: 4n,
+      ackSeq: 9n,
+      resAcc: id("resAcc"),
+      epoch: 3n,
       remoteTag: "0x00000000000000ab",
     };
 
@@ -449,7 +454,10 @@ describe("EndpointQuorum", () => {
       expect(calls.map(({ from }) => from)).to.deep.equal([account, account]);
       const [asked] = proxies as [FaultyEndpoint];
       expect(Object.fromEntries(asked.calls)).to.deep.equal({
-        ...{ eth_chainId: 2, eth_getBlockByNumber: 1, eth_getLogs: 1, eth_getTransactionByHash: 2 },
+        eth_chainId: 2,
+        eth_getBlockByNumber: 1,
+        eth_getLogs: 1,
+        eth_getTransactionByHash: 2,
       });
       expect(asked.passed).to.be.below(10_000);
     });

@@ -4,7 +4,9 @@ import { FairCounter, FairRate } from "../../../runtime/http/fairShare";
 const clientAt = (address: number, id = 0) => ({ id: `client:${address}-${id}`, address: `${address}` });
 
 describe("FairRate", () => {
-  const [PER_SECOND, BURST_SECONDS, SECONDS] = [100, 10, 200];
+  const PER_SECOND = 100;
+  const BURST_SECONDS = 10;
+  const SECONDS = 200;
 
   /** Lets addresses with ten tokens each take all that they can, and an honest client ask once a second after them. */
   function flood(addresses: number) {

@@ -8,7 +8,8 @@ import { registerErrorHandlers } from "../../../runtime/http/httpError";
 
 describe("errors of routes", () => {
   it("include a JSON body that is nested too deeply, which no handler sees", async () => {
-    const [app, entries] = [fastify(), [] as unknown[]];
+    const app = fastify();
+    const entries = [] as unknown[];
     registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
     app.post("/", async ({ body }) => JSON.stringify(body));
     const post = async (open: string, close: string, depth: number) => {
@@ -21,7 +22,8 @@ describe("errors of routes", () => {
   });
 
   it("report an RPC outage as temporary, and keep its details in the log", async () => {
-    const [app, entries] = [fastify(), [] as unknown[]];
+    const app = fastify();
+    const entries = [] as unknown[];
     registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
     app.get("/", () => Promise.reject(new RelayerError("ENDPOINT_UNAVAILABLE", "rpc.example timed out")));
     const response = await app.inject("/");
@@ -35,7 +37,9 @@ describe("errors of routes", () => {
     ["TypeError", true, 1],
   ] as const) {
     it(`leave ${logged} log entries for ${name} if the caller ${leaves ? "has left" : "waits"}`, async () => {
-      const [app, route, entries] = [fastify(), new EventEmitter(), [] as unknown[]];
+      const app = fastify();
+      const route = new EventEmitter();
+      const entries = [] as unknown[];
       registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
       app.get("/", async (_request, reply) => {
         if (leaves) await Promise.all([once(reply.raw, "close"), caller.destroy()]);

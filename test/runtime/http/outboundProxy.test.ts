@@ -8,7 +8,8 @@ import { proxyFor } from "../../../runtime/http/outboundProxy";
 
 describe("The environment's proxy", () => {
   it("is chosen by the scheme, unless the host is exempt", () => {
-    const [both, plain] = [{ HTTPS_PROXY: "http://secure:1", http_proxy: "plain:2" }, { HTTP_PROXY: "http://plain:2" }];
+    const both = { HTTPS_PROXY: "http://secure:1", http_proxy: "plain:2" };
+    const plain = { HTTP_PROXY: "http://plain:2" };
     for (const [url, environment, host] of [
       ["https://rpc.example", both, "secure:1"],
       ["http://rpc.example", both, "plain:2"],

@@ -6,11 +6,13 @@ import { Metrics } from "../../../runtime/metrics/metrics";
 
 describe("a failure that recurs", () => {
   it("is counted every time, but logged only a few times for each part if it is retriable", async () => {
-    const [metrics, parts] = [new Metrics(), [] as string[]];
+    const metrics = new Metrics();
+    const parts = [] as string[];
     const log = createLog({ operator: "test", level: "info" }, { write: (line) => parts.push(JSON.parse(line).part) });
     const errors = { queue: retriableError("down"), batcher: retriableError("down"), log: new TypeError("a bug") };
-    for (const [part, error] of Object.entries(errors))
+    for (const [part, error] of Object.entries(errors)) {
       for (let i = 0; i < 100; i++) observeFailure({ log, metrics }, "sequencer", { kind: "failed", part, error });
+    }
     const lines = Object.keys(errors).map((part) => parts.filter((each) => each === part).length);
     expect(lines).to.deep.equal([5, 5, 100]);
     expect((await metrics.rejections.get()).values.map(({ value }) => value)).to.deep.equal([200, 100]);

@@ -67,7 +67,8 @@ describe("A remote key", () => {
   });
 
   it("signs everything but rotations as a local key does, with Clef", async () => {
-    const [key, options] = [await replaying("clefResponses.json"), { hasRotation: false }];
+    const key = await replaying("clefResponses.json");
+    const options = { hasRotation: false };
     await key.requireListed(signal);
     expect(await signSamples(key, options)).to.deep.equal(await signSamples(WALLET, options));
     await key.requireTypedData("layer2", signal);

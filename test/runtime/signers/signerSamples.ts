@@ -15,16 +15,16 @@ export const HEADER = headerAt(2n ** 63n + 1n, 2n ** 53n + 1n, id("acc"));
 export const ROTATION = { epoch: 2n, validUntil: 2_000_000_000n, signers: [ZeroAddress, WALLET.address] };
 
 export const transactionOf = (type: UnsignedTransaction["type"]): UnsignedTransaction => ({
-  ...{
-    type,
-    chainId: TARGET.chainId,
-    nonce: 7n,
-    gasLimit: 100_000n,
-    to: TARGET.gateway,
-    value: 5n,
-    data: "0x12345678",
-  },
-  ...{ maxFeePerGas: 3_000_000_000n, maxPriorityFeePerGas: 1_000_000_000n, maxFeePerBlobGas: 16n },
+  type,
+  chainId: TARGET.chainId,
+  nonce: 7n,
+  gasLimit: 100_000n,
+  to: TARGET.gateway,
+  value: 5n,
+  data: "0x12345678",
+  maxFeePerGas: 3_000_000_000n,
+  maxPriorityFeePerGas: 1_000_000_000n,
+  maxFeePerBlobGas: 16n,
   blobVersionedHashes: [versionedHash(EMPTY_BLOB.commitment)],
 });
 
@@ -40,7 +40,8 @@ export async function signSamples(
       ? encodeSigned(transaction, key.signingKey.sign(signingHash(transaction)))
       : key.requestTransaction(transaction, signal);
   const rollup = { chainId: TARGET.chainId, rollup: TARGET.gateway };
-  const [layer2, owner] = [await walletSigner(key, rollup), new Uint8Array(20).fill(1)];
+  const layer2 = await walletSigner(key, rollup);
+  const owner = new Uint8Array(20).fill(1);
   const account = { holder: 3, owner, nonce: 4n };
   return {
     header: await statements.signHeader(HEADER, TARGET),

@@ -71,7 +71,8 @@ describe("A link between threads", () => {
   it("aborts a call at both ends, with the caller's reason", async () => {
     let aborted: Promise<unknown> | undefined;
     const { near } = linked({ wait: (signal: AbortSignal) => (aborted = once(signal, "abort")), one: () => 1 });
-    const [caller, reason] = [new AbortController(), new Error("enough")];
+    const caller = new AbortController();
+    const reason = new Error("enough");
     const waiting = failureOf(near.ask("wait", caller.signal));
     await near.ask("one");
     caller.abort(reason);

@@ -28,7 +28,9 @@ describe("a sender's signed transaction", () => {
             ...(type === 3 && { maxFeePerBlobGas: base }),
           };
           const expected = await wallet.signTransaction({
-            ...{ ...call, type, nonce: Number(call.nonce) },
+            ...call,
+            type,
+            nonce: Number(call.nonce),
             ...(type === 0 ? { gasPrice: tip + base } : prices),
             ...(type === 3 && { blobVersionedHashes: [versionedHash(EMPTY_BLOB.commitment)] }),
           });

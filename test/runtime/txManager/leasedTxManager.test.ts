@@ -137,7 +137,8 @@ describe("LeasedTxManager", () => {
 
   it("takes the lease only while its condition holds, and releases it afterwards", async () => {
     let leader = "first";
-    const [first, second] = [start("first"), start("second")];
+    const first = start("first");
+    const second = start("second");
     first.txManager.holdOnlyWhile(() => leader === "first");
     second.txManager.holdOnlyWhile(() => leader === "second");
     for (const [name, process, other] of [

@@ -112,7 +112,8 @@ describe("SimpleTxManager", () => {
     });
 
     it("discards a response that comes after its timeout, and signs the same call after a restart [CHAIN-5]", async () => {
-      const [release, stop] = [signer.hold(), new AbortController()];
+      const release = signer.hold();
+      const stop = new AbortController();
       const impatient = txManager({ signer: new RemoteKey({ ...signer.source, timeoutMs: 100 }) });
       const first = impatient.submit(request("a"), stop.signal).catch(() => undefined);
       await until("the signer's failure is reported", () => signer.requests > 0 && kinds().includes("rejected"));
@@ -166,7 +167,8 @@ describe("SimpleTxManager", () => {
     const pruned = await Store.open({ sqlite: ":memory:" });
     store = pruned.transactions;
     const pay = (key: string) => txManager().submit({ ...request(key), value: 1n }, signal);
-    const [first, { blockNumber: number }] = [await pay("a"), await pay("b")];
+    const first = await pay("a");
+    const { blockNumber: number } = await pay("b");
     await pruneAfterWindow((timestamp) => pruned.retention.pruneTransactions(BigInt(CHAIN_ID), { number, timestamp }));
     expect((await store.find(idOf("a")))?.attempts).to.be.empty;
     expect(await pay("a")).to.deep.equal(first);

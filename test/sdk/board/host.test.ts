@@ -4,7 +4,9 @@ import type { GameSummary, HostMessage } from "../../../protocol/game/tableProto
 import { BoardHost, type Move } from "../../../sdk/board/host";
 
 describe("The host of a board", () => {
-  let [now, sent, played] = [0, [] as HostMessage[], [] as Move[]];
+  let now = 0;
+  let sent = [] as HostMessage[];
+  let played = [] as Move[];
   let host: BoardHost;
 
   beforeEach(() => {
@@ -26,8 +28,9 @@ describe("The host of a board", () => {
       { type: "play", move: [1] },
       { type: "play", move: "0x", note: bytes(1_025) },
       { type: "hash", data: bytes(2_049) },
-    ])
+    ]) {
       await host.receive({ ...request, id: 1 });
+    }
     for (const junk of [null, undefined, "play", 7, { type: "play", move: "0x01" }]) await host.receive(junk);
     expect(sent).to.deep.equal(Array(6).fill({ type: "response", id: 1, error: "MALFORMED" }));
     await host.receive({ type: "play", id: 2, move: bytes(255), note: bytes(1_024), seat: 1, session: 9 });

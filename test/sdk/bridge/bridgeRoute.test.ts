@@ -41,7 +41,8 @@ const provider: NetworkProvider = {
 
 /** A lockbox and a bridgeable token that share one gateway. Each is linked to the other as if it were remote. */
 async function deployRoutes() {
-  const [fixture, of] = [await deployGateway(), await actors()];
+  const fixture = await deployGateway();
+  const of = await actors();
   const token = await ethers.deployContract("TaxingERC20Mock", [of.alice, HELD]);
   const holdings = [{ account: of.alice, amount: HELD }];
   const params = paramsOf(of, { roles: { ...rolesOf(of), adminDelay: 0n }, cap: 0n, holdings });
@@ -197,8 +198,10 @@ describe("GatewayClient", () => {
 
   it("reports the delivery of a message, and retries it after a failure", async () => {
     const { gateway, target, remote, wallets, receiver, recipient } = await loadFixture(deployGatewayWithReceiver);
-    const [client, chain] = [new GatewayClient(target.gateway, target.chainId, ethers.provider), remote.copy()];
-    const [message, id] = [chain.send({ recipient, payload: PAYLOAD.revert }), chain.receiveId(1n)];
+    const client = new GatewayClient(target.gateway, target.chainId, ethers.provider);
+    const chain = remote.copy();
+    const message = chain.send({ recipient, payload: PAYLOAD.revert });
+    const id = chain.receiveId(1n);
     expect(await client.deliveryStatus(ethers.ZeroHash)).to.equal("unknown");
     expect(await client.deliveryStatus(id)).to.equal("pending");
     await gateway.deliver(encodeDelivery(chain.delivery(wallets)));

@@ -11,7 +11,8 @@ import { deployHome } from "../../support/scenes/deployment";
 describe("Names in the SDK", () => {
   it("are resolved by a provider of their network, and refused with a reason otherwise", async () => {
     const deployment = await deployHome();
-    const [names, ada] = [deployment.names!, (await ethers.getSigners())[5]!];
+    const names = deployment.names!;
+    const ada = (await ethers.getSigners())[5]!;
     await buyName(deployment, "grace", ada.address);
     await names.connect(ada).setPrimary(nodeOf("grace.cos"));
     const named = new BrowserProvider(

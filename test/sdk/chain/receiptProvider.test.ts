@@ -4,8 +4,15 @@ import { ReceiptProvider } from "../../../sdk/chain/receiptProvider";
 
 const HASH = id("transaction");
 const RECEIPT = {
-  ...{ transactionHash: HASH, transactionIndex: "0x0", blockHash: id("block"), blockNumber: "0x7", status: "0x1" },
-  ...{ from: ZeroAddress, gasUsed: "0x1", cumulativeGasUsed: "0x1", logs: [] },
+  transactionHash: HASH,
+  transactionIndex: "0x0",
+  blockHash: id("block"),
+  blockNumber: "0x7",
+  status: "0x1",
+  from: ZeroAddress,
+  gasUsed: "0x1",
+  cumulativeGasUsed: "0x1",
+  logs: [],
 };
 
 /** A provider for a chain that mines no further blocks, and whose first response for the receipt is `first`. */

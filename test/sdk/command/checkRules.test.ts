@@ -56,7 +56,8 @@ describe("cos-gamenet check", () => {
   });
 
   it("names the error with which the rules reject a listed table, and measures starts with items", async () => {
-    const [heist, meter] = [await artifacts.readArtifact("Heist"), { used: 0n }];
+    const heist = await artifacts.readArtifact("Heist");
+    const meter = { used: 0n };
     const start = (seats: number, callGas: number): Promise<void> => {
       writeFileSync(file, JSON.stringify({ ...heist, callGas }));
       return checkTables(file, { tables: [{ seats }], items: [{ number: 1 }] });
@@ -103,7 +104,8 @@ describe("The template of a new game", () => {
   it("has the versions of this repository", () => {
     const read = (path: string): Record<string, Record<string, string>> =>
       JSON.parse(readFileSync(join(__dirname, "../../..", path), "utf8"));
-    const [root, game] = [read("package.json"), read("sdk/template/package.json")];
+    const root = read("package.json");
+    const game = read("sdk/template/package.json");
     const anvil = root.optionalDependencies?.["@foundry-rs/anvil-linux-amd64"];
     const versions: Record<string, string | undefined> = {
       ...root.dependencies,

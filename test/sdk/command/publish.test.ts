@@ -25,7 +25,8 @@ const GAME = {
   manifest: { items: [{ number: 1 }] },
 };
 const CHANGED = { ...GAME, callGas: 50_000 };
-const [yes, no] = [async () => true, async () => false];
+const yes = async () => true;
+const no = async () => false;
 
 async function expectRejection(attempt: Promise<unknown>): Promise<void> {
   expect(await attempt.catch((error: unknown) => error)).to.be.instanceOf(CommandError);
@@ -45,7 +46,9 @@ async function published() {
     await setBalance(wallet.address, parseEther("10"));
     return { server, wallet, registry, assets, network: { id: "test" }, say: () => undefined };
   };
-  const [studio, thief, folder] = [await studioOf("studio"), await studioOf("thief"), temporaryFolder("game-")];
+  const studio = await studioOf("studio");
+  const thief = await studioOf("thief");
+  const folder = temporaryFolder("game-");
   const { firstId } = await register(studio, folder, GAME, no);
   indexed.push(firstId);
   return { studio, thief, folder, registry, firstId, indexed };
@@ -55,8 +58,9 @@ describe("cos-gamenet publish", () => {
   it("registers changed rules only after a confirmation, once, and linked to the first version's items", async () => {
     const { studio, folder, registry, firstId } = await published();
     const nonce = await studio.wallet.getNonce();
-    for (const changed of [CHANGED, { ...GAME, rakeBps: 1 }, { ...GAME, code: SAMPLE_RULES.TicTacToe }])
+    for (const changed of [CHANGED, { ...GAME, rakeBps: 1 }, { ...GAME, code: SAMPLE_RULES.TicTacToe }]) {
       await expectRejection(register(studio, folder, changed, no));
+    }
     expect(await studio.wallet.getNonce()).to.equal(nonce);
     const second = { id: firstId + 1, firstId };
     expect(await register(studio, folder, CHANGED, yes)).to.deep.equal(second);
@@ -94,7 +98,8 @@ describe("cos-gamenet publish", () => {
   });
 
   it("does not adopt the game that takes the ID of a reverted registration", async () => {
-    const [{ studio }, folder] = [await published(), temporaryFolder("game-")];
+    const { studio } = await published();
+    const folder = temporaryFolder("game-");
     await register(studio, folder, { ...GAME, rakeBps: 10_000 }, no).catch(() => undefined);
     await register(studio, temporaryFolder("other-"), GAME, no);
     expect(await publishedVersions(studio, folder)).to.deep.equal([]);
@@ -116,10 +121,12 @@ describe("cos-gamenet publish", () => {
       royaltyBps: 0,
       uri: "",
     };
-    for (const kind of [KIND.equipment, KIND.item])
+    for (const kind of [KIND.equipment, KIND.item]) {
       await studio.assets.write(studio.wallet, "defineItem", [firstId, { ...terms, kind }]);
-    for (const game of [GAME, CHANGED])
+    }
+    for (const game of [GAME, CHANGED]) {
       await expectRejection(register(studio, folder, { ...game, manifest: { items: [] } }, yes));
+    }
     await register(studio, folder, CHANGED, yes);
   });
 });

@@ -10,11 +10,19 @@ import { withStudio, type Studio } from "../../../sdk/command/studio";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-const [HONEST, THIEF] = [toBeHex(1, 20), toBeHex(2, 20)];
+const HONEST = toBeHex(1, 20);
+const THIEF = toBeHex(2, 20);
 const CONTRACTS = { GameAssets: HONEST, GameQuests: HONEST, RollupVault: HONEST };
 const BLOCK = {
-  ...{ hash: id("block"), parentHash: id("parent"), number: 1, timestamp: 1, difficulty: 0 },
-  ...{ gasLimit: 1, gasUsed: 0, extraData: "0x", transactions: [] },
+  hash: id("block"),
+  parentHash: id("parent"),
+  number: 1,
+  timestamp: 1,
+  difficulty: 0,
+  gasLimit: 1,
+  gasUsed: 0,
+  extraData: "0x",
+  transactions: [],
 };
 
 describe("A studio's key at a hostile site", () => {
@@ -50,8 +58,9 @@ describe("A studio's key at a hostile site", () => {
     ];
     server = createServer(async (request, reply) => {
       const onchain = { chains: [{ walletRpc: site }], contracts: told.contracts };
-      if (request.method === "GET")
+      if (request.method === "GET") {
         return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, onchain }));
+      }
       return reply.end(JSON.stringify(([await json(request)].flat() as Parameters<typeof respond>).map(respond)));
     }).listen(0, "127.0.0.1");
     await once(server, "listening");

@@ -2,7 +2,8 @@ import { createDecipheriv, createHash, hkdfSync } from "node:crypto";
 import { expect } from "chai";
 import { MAX_ADDED_BYTES, decryptFile, encryptFile, fileKeyOf } from "../../../sdk/files/privateFile";
 
-const [OWNER, OTHER] = ["0x0101", "0x0202"];
+const OWNER = "0x0101";
+const OTHER = "0x0202";
 const FILE = { name: "日记.txt", content: new TextEncoder().encode("Dear diary") };
 
 describe("A private file", () => {
@@ -20,7 +21,8 @@ describe("A private file", () => {
   });
 
   it("opens with its own key only, and not after a change [WORLD-10]", async () => {
-    const [file, second] = [await encryptFile(OWNER, FILE), await encryptFile(OWNER, { ...FILE, name: "b" })];
+    const file = await encryptFile(OWNER, FILE);
+    const second = await encryptFile(OWNER, { ...FILE, name: "b" });
     const key = await fileKeyOf(OWNER, file);
     expect(await decryptFile(key, file)).to.deep.equal(FILE);
     const opened = [

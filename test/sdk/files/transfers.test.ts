@@ -6,7 +6,8 @@ import { fetchFile } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { FileServerScene, codeOf } from "../../support/fileServerScene";
 
-const [SMALL, LARGE] = [Buffer.from("small"), Buffer.alloc(BLOCK_BYTES + 9, "abcdefg")];
+const SMALL = Buffer.from("small");
+const LARGE = Buffer.alloc(BLOCK_BYTES + 9, "abcdefg");
 
 describe("Transfers of files", () => {
   const scene = new FileServerScene();
@@ -16,7 +17,8 @@ describe("Transfers of files", () => {
   const flood = (response: ServerResponse): unknown => response.write(LARGE, (error) => error || flood(response));
 
   it("follow a site to the files origin that it publishes, but never to the target of its redirect", async () => {
-    let [misled, asked] = [0, 0];
+    let misled = 0;
+    let asked = 0;
     const trap = await scene.serve((_request, response) => response.end(`${misled++}`));
     const siteWith = (filesOrigin: string) =>
       scene.serve(({ url }, response) => {
@@ -28,13 +30,15 @@ describe("Transfers of files", () => {
       true,
     );
     expect(asked).to.equal(2);
-    for (const named of [`${trap}/admin?`, trap.replace("127.0.0.1", "0.0.0.0")])
+    for (const named of [`${trap}/admin?`, trap.replace("127.0.0.1", "0.0.0.0")]) {
       expect(await codeOf(fetchFile({ origins: [await siteWith(named)] }, fileIdOf(SMALL)))).to.equal("FILE_MISSING");
+    }
     expect(misled).to.equal(0);
   });
 
   it("get past a lying, an endless and a redirecting host, each asked once", async () => {
-    let [asked, misled] = [0, 0];
+    let asked = 0;
+    let misled = 0;
     const location = await scene.serve((_request, response) => response.end(`${misled++}`));
     const ways = [
       (response: ServerResponse) => response.end("lie"),

@@ -52,8 +52,9 @@ describe("Bots", () => {
     const rules = await rulesOfCode(SAMPLE_RULES[game]);
     const players = levels.map((level) => (position: Position) => botMove(position, { path, rules, level, random }));
     let points = 0;
-    for (let count = 0; count < games; count++)
+    for (let count = 0; count < games; count++) {
       points += (await play(rules, count % 2 === 0 ? players : players.toReversed()))[count % 2]! / 10_000;
+    }
     console.log(`      ${path}: ${levels.join(" against ")} scores ${Math.round((100 * points) / games)}% of ${games}`);
     return points / games;
   }
@@ -103,7 +104,9 @@ describe("Bots", () => {
   });
 
   it("send the same thief whichever one the opponent has sealed [BOTS-2]", async () => {
-    const [rules, thieves, sealed] = [await rulesOfCode(SAMPLE_RULES.Heist), new Set<string>(), new Set<string>()];
+    const rules = await rulesOfCode(SAMPLE_RULES.Heist);
+    const thieves = new Set<string>();
+    const sealed = new Set<string>();
     const thiefOf = (move: Move | undefined): string => move?.note?.slice(66, 68) ?? "none";
     for (let place = 0; place < 7; place++) {
       let positions: readonly Position[] = [];

@@ -8,13 +8,16 @@ import { GovernanceClient, descriptionText, sendCall } from "../../../sdk/export
 import { COSStakingClient, DelegationClient, type LockPeriod } from "../../../sdk/exports/staking";
 import { outsideDeveloper, sdkErrorOf } from "../../support/scenes/outsideDeveloper";
 
-const [STAKED, DELEGATED, GRANTED] = [parseEther("2000"), parseEther("9000"), parseEther("50")];
+const STAKED = parseEther("2000");
+const DELEGATED = parseEther("9000");
+const GRANTED = parseEther("50");
 const RECEIVER = Wallet.createRandom().address;
 
 /** The signer has staked and delegated COS, and has proposed a grant that vests over 100 seconds. */
 async function proposed() {
   const { deployment, signer, cos } = await outsideDeveloper();
-  const [staking, delegation] = [new COSStakingClient(signer, deployment), new DelegationClient(signer, deployment)];
+  const staking = new COSStakingClient(signer, deployment);
+  const delegation = new DelegationClient(signer, deployment);
   const [flexible] = (await staking.lockPeriods()) as [LockPeriod];
   await sendCall(signer, staking.prepareStake(flexible, STAKED));
   await sendCall(signer, delegation.prepareDelegate((await delegation.validators())[0]?.address ?? "", DELEGATED));

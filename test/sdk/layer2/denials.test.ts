@@ -11,8 +11,11 @@ import { accountOf, balanceOf, now, player } from "../../support/layer2/sequence
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { until } from "../../support/until";
 
-const [FUNDS, STAKE, ID] = [10_000n, 100n, 7n << 128n];
-const [MINE, BNB] = [balanceOf(0), { index: balanceOf(0), asset: 0 }];
+const FUNDS = 10_000n;
+const STAKE = 100n;
+const ID = 7n << 128n;
+const MINE = balanceOf(0);
+const BNB = { index: balanceOf(0), asset: 0 };
 const BOB = { index: accountOf(1), owner: walletOf(1).address };
 const TERMS = { stake: STAKE, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
 const rules = (): RulesResult => ({ state: Uint8Array.of(1) });
@@ -31,7 +34,8 @@ class Denying extends SequencerApi {
 
 /** Returns the lying sequencer, a way to make player 0's client of it, and a way to open tables. */
 async function deceived({ baseUrl, account, game }: Scene) {
-  const [liar, signer] = [new Denying(baseUrl, fetch), await walletSigner(walletOf(0), VENUE)];
+  const liar = new Denying(baseUrl, fetch);
+  const signer = await walletSigner(walletOf(0), VENUE);
   const terms = { ...TERMS, game, startBy: now() + 3_600n };
   const open = async (number: number) => (await (await account(number)).openSession(balanceOf(number), terms)).session;
   return { liar, terms, open, client: () => new L2Account(liar, accountOf(0), signer) };
@@ -42,7 +46,8 @@ describe("L2Account, with a sequencer that denies what it has taken", () => {
     withScene(rules, FUNDS, async (scene) => {
       const { api, chain, account } = scene;
       const { liar, terms, open, client } = await deceived(scene);
-      const [honest, bob] = [await account(0), await account(1)];
+      const honest = await account(0);
+      const bob = await account(1);
       chain.enqueue({ kind: "ListItem", market: 0, id: ID, asset: 0, royaltyBps: 0, feeBps: 0 });
       for (const [kind, number] of [
         ["ItemDeposit", 1],
@@ -57,7 +62,8 @@ describe("L2Account, with a sequencer that denies what it has taken", () => {
       const [market] = (await api.marketsOf(ID)) as [LeafNamed<"Market">];
       const sale = { amount: 5n, price: 3n, until: NEVER, validUntil: NEVER };
       await bob.offerItem(bobs, market, balanceOf(1), sale);
-      const [session, other] = [await open(1), await open(1)];
+      const session = await open(1);
+      const other = await open(1);
       const key = { key: walletOf(9).address, expiry: NEVER, scope: SCOPE.Games, gameId: 1n, asset: 0, budget: FUNDS };
 
       type Call = (alice: L2Account) => Promise<unknown>;

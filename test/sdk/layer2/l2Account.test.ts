@@ -87,7 +87,8 @@ describe("L2Account", () => {
 
   it("plays by a session key what the key may, and nothing else", () =>
     withSequencer(async ({ api, account, game }) => {
-      const [alice, bob] = [await account(0), await account(1)];
+      const alice = await account(0);
+      const bob = await account(1);
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
       await alice.grantKey({ key: secret.address, ...RIGHTS });
@@ -143,7 +144,9 @@ describe("L2Account", () => {
 
   it("lets a key move at the owner's seat once it is given, at the expense of its budget", () =>
     withSequencer(async ({ api, account, game }) => {
-      const [alice, bob, key] = [await account(0), await account(1), walletOf(9)];
+      const alice = await account(0);
+      const bob = await account(1);
+      const key = walletOf(9);
       const keyed = new L2Account(api, alice.index, await walletSigner(key, VENUE));
       await alice.grantKey({ key: key.address, ...RIGHTS });
       const { session } = await alice.openSession(balanceOf(0), table(game, 400n));
@@ -157,7 +160,8 @@ describe("L2Account", () => {
 
   it("hands the account to a new owner, without its keys", () =>
     withSequencer(async ({ api, account }) => {
-      const [alice, newOwner] = [await account(0), await walletSigner(walletOf(9), VENUE)];
+      const alice = await account(0);
+      const newOwner = await walletSigner(walletOf(9), VENUE);
       await alice.grantKey({ key: walletOf(8).address, ...RIGHTS });
       await alice.changeOwner(newOwner.address);
       expect((await failure(alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB))).code).to.equal("NOT_A_SIGNER");
@@ -183,7 +187,8 @@ describe("L2Account", () => {
 
   it("joins only at the stake that the player saw", () =>
     withSequencer(async ({ account, game }) => {
-      const [alice, bob] = [await account(0), await account(1)];
+      const alice = await account(0);
+      const bob = await account(1);
       const { session } = await alice.openSession(balanceOf(0), table(game, 500n));
       const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1), NEVER));
       expect(error.code).to.equal("TERMS_CHANGED");

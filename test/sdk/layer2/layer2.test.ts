@@ -129,7 +129,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
   });
 
   it("ends a withdrawal with a fee once it is advanced, and pays the advancer when it is final", async () => {
-    const [filler, { address: receiver }] = [await funded(), Wallet.createRandom()];
+    const filler = await funded();
+    const { address: receiver } = Wallet.createRandom();
     const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, deadline(), { receiver, fee: 30n });
     const exit = await nextExit();
     await layer2.contracts.fillExit(filler, exit);
@@ -145,7 +146,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
   });
 
   it("finds a first deposit behind the accounts of one wei that a stranger opens meanwhile", async () => {
-    const [bob, raced] = [await funded(), await Layer2.connect(rollup, local.url, ethers.provider, fetch)];
+    const bob = await funded();
+    const raced = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
     raced.contracts.deposit = async (...all) => {
       for (let count = 0; count < 9; count++) await layer2.contracts.deposit(payer, ASSET.BNB, 1n, bob.address);
       return layer2.contracts.deposit(...all);
@@ -156,7 +158,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
   });
 
   it("deposits into no account that a stranger has filled with balances and handed over", async () => {
-    const [bob, stranger] = [await funded(), await funded()];
+    const bob = await funded();
+    const stranger = await funded();
     const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, deadline());
     for (let count = 1; count < 16; count++) await gift.openBalance(ASSET.BNB);
     await gift.changeOwner(bob.address);
@@ -166,7 +169,11 @@ describe("Layer2, with the contracts and a sequencer", () => {
 
   it("returns the account that is richest in the asset, not one with a wei of another", async () => {
     const balances = (index: number, asset: number, amount: string) => ({
-      ...{ index, kind: "Account", owner: alice.address.toLowerCase(), nonce: "0", keys: [] },
+      index,
+      kind: "Account",
+      owner: alice.address.toLowerCase(),
+      nonce: "0",
+      keys: [],
       balances: [{ index: index + 1, kind: "Balance", account: index, asset, amount }],
     });
     const text = JSON.stringify({ accounts: [balances(7, ASSET.BNB, "1"), balances(5, ASSET.COS, "1000")] });
@@ -184,7 +191,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
     await layer2.contracts.listGame(payer, gameId, ASSET.BNB);
     const bob = await layer2.deposit(await funded(), ASSET.BNB, 100n, deadline());
     const game = (await layer2.sequencer.games()).find((each) => each.gameId === gameId)!;
-    const [key, startBy] = [await walletSigner(Wallet.createRandom(), layer2.venue), await layer2.after(3_600)];
+    const key = await walletSigner(Wallet.createRandom(), layer2.venue);
+    const startBy = await layer2.after(3_600);
     await account.grantKey({ key: key.address, expiry: startBy, scope: SCOPE.Games, gameId, asset: 0, budget: 100n });
     const table = { game, stake: 100n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
     const keyed = new L2Account(layer2.sequencer, account.index, key);

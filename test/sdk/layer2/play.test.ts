@@ -34,7 +34,8 @@ function rules(call: RulesCall): RulesResult {
 describe("play on layer 2, through the SDK and a sequencer", () => {
   it("signs for no other game, rules, rake, asset, item or receiver than the caller names", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
-      const [alice, bob] = [await account(0), await account(1)];
+      const alice = await account(0);
+      const bob = await account(1);
       chain.enqueue({ kind: "ListItem", market: 0, id: ID, asset: 0, royaltyBps: 0, feeBps: 250 });
       for (const kind of ["ItemDeposit", "Allow"] as const) {
         chain.enqueue({ kind, to: player(0).address, account: accountOf(0), id: ID, amount: 5n });
@@ -42,7 +43,8 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       await until("Alice has both items", async () => (await alice.items()).leaves.length === 2);
       const [item, allowance] = (await alice.items()).leaves as [LeafNamed<"Item">, LeafNamed<"Allowance">];
       const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, item });
-      const [receiver, stranger] = [walletOf(1).address, walletOf(2).address];
+      const receiver = walletOf(1).address;
+      const stranger = walletOf(2).address;
       const games = [{ gameId: 666n }, { rules: stranger }, { rakeBps: 1_000 }, { asset: 1 }].map((other) => ({
         ...game,
         ...other,
@@ -81,7 +83,8 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       rules,
       FUNDS,
       async ({ api, chain, account, game }) => {
-        const [alice, bob] = [await account(0), await account(1)];
+        const alice = await account(0);
+        const bob = await account(1);
         const open = () => alice.openSession(balanceOf(0), { ...TERMS, game });
         const { session: first } = await open();
         await bob.joinSession(first, balanceOf(1), NEVER);
@@ -137,7 +140,8 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
 
   it("shows deadlines in Unix seconds after a halt, and pays the winner of a missed one who does nothing", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
-      const [alice, bob] = [await account(0), await account(1)];
+      const alice = await account(0);
+      const bob = await account(1);
       const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game });
       await bob.joinSession(session, balanceOf(1), NEVER);
       const { deadline } = (await api.session(session))!;

@@ -16,8 +16,10 @@ describe("SequencerApi", () => {
     });
   });
 
-  const [ME, OTHER] = [`0x${"aa".repeat(20)}`, `0x${"bb".repeat(20)}`];
-  const [ONE, TWO] = [keccak256("0x01"), keccak256("0x02")];
+  const ME = `0x${"aa".repeat(20)}`;
+  const OTHER = `0x${"bb".repeat(20)}`;
+  const ONE = keccak256("0x01");
+  const TWO = keccak256("0x02");
   const balance = { index: 2, kind: "Balance", account: 1, asset: 0, amount: "5" };
   const account = { index: 1, kind: "Account", owner: ME, nonce: "0", keys: [], balances: [balance] };
   const item = { index: 3, kind: "Item", account: 1, id: "7", amount: "1" };
@@ -70,7 +72,8 @@ describe("SequencerApi", () => {
     let pages = 0;
     const text = async () => JSON.stringify({ leaves: [], sessions: [], next: ++pages < 3_000 ? pages : undefined });
     const api = new SequencerApi("", async () => ({ ok: true, status: 200, text }));
-    for (const read of [() => api.exitsOf(ME), () => api.sessionsOf(1)])
+    for (const read of [() => api.exitsOf(ME), () => api.sessionsOf(1)]) {
       expect(await read().catch(({ code }: SdkError) => code)).to.equal("SEQUENCER_FAILED");
+    }
   });
 });

@@ -68,7 +68,8 @@ describe("MarketClient", () => {
 
   it("sells for a token, with an allowance of exactly the price", async () => {
     const { client, list, terms, market, gold, alice, bob } = await loadFixture(deployClient);
-    const [before, token] = [await gold.balanceOf(bob), await gold.getAddress()];
+    const before = await gold.balanceOf(bob);
+    const token = await gold.getAddress();
     await sendCall(bob, await client.fill(await list(alice, { token }), 2n, { ...terms, token }));
     expect([await gold.balanceOf(bob), await gold.allowance(bob, market)]).to.deep.equal([before - 2n * PRICE, 0n]);
   });
@@ -102,7 +103,8 @@ describe("MarketClient", () => {
 
   it("reports expired and cancelled orders, which cannot be filled", async () => {
     const { client, list, terms, alice, bob, time } = await loadFixture(deployClient);
-    const [first, second] = [await list(alice), await list(alice)];
+    const first = await list(alice);
+    const second = await list(alice);
     expect(await client.status(first.order, first.order.expiry)).to.equal("expired");
     expect(await failureOf(sendCall(bob, client.cancel(first.order)))).to.equal("NotTheMaker");
     await sendCall(alice, client.cancel(first.order));

@@ -59,7 +59,8 @@ describe("The EVM for rules", () => {
   });
 
   it("calculates with words whose digits are hard to divide and to carry", async () => {
-    const [wasm, twin] = [await WasmEvm.create(), new BigIntEvm()];
+    const wasm = await WasmEvm.create();
+    const twin = new BigIntEvm();
     const random = new Random(SEED);
     const code = assemble(`${ALL_CALCULATIONS} ${toBeHex(32 * CALCULATIONS.length, 2)} PUSH0 RETURN`);
     for (let count = scaled(250, 3_000); count > 0; count--) {
@@ -147,7 +148,8 @@ describe("The EVM for rules", () => {
   });
 
   it("does not remember a block that an earlier call had too little gas to analyze", async () => {
-    const [evm, code] = [await WasmEvm.create(), assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`)];
+    const evm = await WasmEvm.create();
+    const code = assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`);
     const used = [30, 212, 211, 1_000].map((gas) => evm.run(code, new Uint8Array(), gas));
     expect(used.map(({ kind, gasUsed }) => `${kind} ${gasUsed}`)).to.deep.equal([
       "failed 30",

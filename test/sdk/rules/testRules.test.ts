@@ -5,8 +5,10 @@ import { equipmentId } from "../../../protocol/game/assetId";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { RulesFailure, TEST_GAME_ID, testRules, type TestRules } from "../../../sdk/rules/testRules";
 
-const [NONE, STATE] = [new Uint8Array(), Uint8Array.of(1)];
-const [RETURN, REVERT] = ["f3", "fd"];
+const NONE = new Uint8Array();
+const STATE = Uint8Array.of(1);
+const RETURN = "f3";
+const REVERT = "fd";
 const encode = (types: string[], ...values: unknown[]): string => AbiCoder.defaultAbiCoder().encode(types, values);
 
 /** Returns rules that end every call with the given opcode and data. */
@@ -26,7 +28,8 @@ async function expectFailure(call: Promise<unknown>, reason: string, value = "")
 describe("testRules", () => {
   it("returns the same results as the rules that players run", async () => {
     const artifact = await artifacts.readArtifact("TicTacToe");
-    const [rules, real] = [await testRules(artifact), await rulesOfCode(artifact.deployedBytecode)];
+    const rules = await testRules(artifact);
+    const real = await rulesOfCode(artifact.deployedBytecode);
     const state = await rules.start(NONE, 2n);
     expect(state).to.deep.equal(await real.start(NONE, 2n));
     expect(await rules.play(state, 0n, STATE)).to.deep.equal(await real.play(state, 0n, STATE));
@@ -51,12 +54,14 @@ describe("testRules", () => {
       [selector("Error(string)"), "REVERTED", selector("Error(string)")],
       ["0x12345678", "REVERTED", "0x12345678"],
       ["0x12", "REVERTED", "0x12"],
-    ] as const)
+    ] as const) {
       await expectFailure((await endingWith(REVERT, data)).expire(STATE), reason, value);
+    }
   });
 
   it("reports the gas that a call needs, and gives up on an endless loop", async () => {
-    const [artifact, meter] = [await artifacts.readArtifact("TicTacToe"), { used: 0n }];
+    const artifact = await artifacts.readArtifact("TicTacToe");
+    const meter = { used: 0n };
     await (await testRules(artifact)).start(NONE, 2n, meter);
     const starved = await testRules({ ...artifact, callGas: Number(meter.used) - 1 });
     await expectFailure(starved.start(NONE, 2n), "OUT_OF_GAS", `${meter.used}`);

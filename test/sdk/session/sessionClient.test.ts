@@ -84,8 +84,9 @@ describe("SessionClient", () => {
     const it = await scene();
     const { sessions, players, provider } = it;
     const sessionId = await running(it);
-    for (const [turn, move] of FIRST_WINS.entries())
+    for (const [turn, move] of FIRST_WINS.entries()) {
       await sessions.play(players[turn % 2] as JsonRpcSigner, sessionId, move);
+    }
     const { phase } = await sessions.view(sessionId);
     expect(phase).to.equal("settled");
     const pot = 2n * STAKE - (2n * STAKE * 500n) / 10_000n;

@@ -26,10 +26,12 @@ function site(tokenStatus = 200) {
     const [path, token = ""] = [url.replace(ORIGIN, ""), headers.authorization?.replace("Bearer ", "")];
     signal.throwIfAborted();
     if (path.startsWith("/tokens") && tokenStatus !== 200) return failure("NO", tokenStatus);
-    if (path === "/tokens/challenge")
+    if (path === "/tokens/challenge") {
       return Response.json({ parameters: { nonce: "", salt: "", cost: 1, keyPrefix: "" } });
-    if (path === "/tokens" && method === "POST")
+    }
+    if (path === "/tokens" && method === "POST") {
       return (seen.valid.add(`t${++seen.sold}`), Response.json({ token: `t${seen.sold}` }));
+    }
     seen.sent.push(token);
     if (!seen.valid.has(token)) return failure("TOKEN_REQUIRED");
     if (path === "/account" && seen.used.has(token)) return failure("TOKEN_USED");
@@ -59,7 +61,8 @@ describe("The SDK's client token", () => {
   });
 
   it("may take longer than the timeout of the request that needs it", async () => {
-    const [{ server }, timeout] = [site(), new AbortController()];
+    const { server } = site();
+    const timeout = new AbortController();
     const solve: Server["solve"] = (challenge) => (timeout.abort(), solveChallenge(challenge));
     const response = await fetcherOf({ ...server, solve })(`${ORIGIN}/x`, {
       method: "GET",
@@ -83,7 +86,9 @@ describe("The SDK's client token", () => {
     for (const path of ["/lobby", "/rollup/ws?token=seat"]) socketAt(server, path);
     socketAt({ ...server, origin: "https://mirror.example" }, "/nostr");
     expect(seen.sockets).to.deep.equal([
-      ...["wss://play.example/lobby?token=t1", "wss://play.example/rollup/ws?token=seat", "wss://mirror.example/nostr"],
+      "wss://play.example/lobby?token=t1",
+      "wss://play.example/rollup/ws?token=seat",
+      "wss://mirror.example/nostr",
     ]);
   });
 
@@ -103,12 +108,14 @@ describe("The SDK's client token", () => {
   });
 
   it("reports the site's error if none can be bought", async () => {
-    for (const status of [400, 404, 429])
+    for (const status of [400, 404, 429]) {
       expect(await codeOf(ask(site(status).server, "/x"))).to.equal("TOKEN_REQUIRED");
+    }
   });
 
   it("survives a restart in a store", async () => {
-    const [{ server }, tokenStore] = [site(), memoryKeyStore()];
+    const { server } = site();
+    const tokenStore = memoryKeyStore();
     const restarted = (): Server => ({ origin: ORIGIN, fetcher: (url, init) => server.fetcher(url, init), tokenStore });
     expect([await ask(restarted(), "/x"), await ask(restarted(), "/x")]).to.deep.equal(["t1", "t1"]);
   });

@@ -29,21 +29,30 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
     callGas: 1_000_000,
   } as never);
   await until("both games are listed", async () => (await api.games()).length === 2);
-  const [games, { address, privateKey }] = [await api.games(), walletOf(0)];
+  const games = await api.games();
+  const { address, privateKey } = walletOf(0);
   const grant = (key: { readonly address: string }, gameId: number, budget = 3n * STAKE) =>
     grantGameKey(
       { origin: baseUrl, fetcher: fetch },
       NETWORK,
       keyOwner(address, async () => privateKey),
       {
-        ...{ key: key.address, gameId, budget, expiry: now() + 3_600n },
+        key: key.address,
+        gameId,
+        budget,
+        expiry: now() + 3_600n,
       },
     );
   const as = async (key: BaseWallet) => new L2Account(api, accountOf(0), await walletSigner(key, VENUE));
   const stake = async (key: BaseWallet, id: bigint, stakes: bigint) =>
     (await as(key)).openSession(balanceOf(0), {
-      ...{ game: games.find(({ gameId }) => gameId === id) as GameTerms, stake: stakes * STAKE, players: 2 },
-      ...{ setup: new Uint8Array(), moveSeconds: 3_600, lifeSeconds: 360_000, startBy: now() + 3_000n },
+      game: games.find(({ gameId }) => gameId === id) as GameTerms,
+      stake: stakes * STAKE,
+      players: 2,
+      setup: new Uint8Array(),
+      moveSeconds: 3_600,
+      lifeSeconds: 360_000,
+      startBy: now() + 3_000n,
     });
   return { grant, as, stake };
 }
@@ -51,7 +60,8 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
 describe("The key that the portal grants to a game", () => {
   it("lets a hostile game lose its budget, and nothing else [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ grant, as, stake }, key] = [await portalOf(scene), randomWallet()];
+      const { grant, as, stake } = await portalOf(scene);
+      const key = randomWallet();
       await grant(key, 1);
       const wider = {
         key: key.address,
@@ -77,7 +87,8 @@ describe("The key that the portal grants to a game", () => {
 
   it("leaves another game's key valid, also if it names that key, or if all slots are taken [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ grant, stake }, first] = [await portalOf(scene), randomWallet()];
+      const { grant, stake } = await portalOf(scene);
+      const first = randomWallet();
       await grant(first, 1);
       expect(await failureOf(grant(first, 2, 0n))).to.equal("FOREIGN_KEY");
       for (let slot = 2; slot <= 4; slot++) await grant(randomWallet(), 2);

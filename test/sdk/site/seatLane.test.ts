@@ -49,7 +49,8 @@ class Players {
     const options = { api: apiOf(server), session, store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) };
     [this.tables, this.closed] = [[], new AbortController()];
     for (const who of [0, 1]) {
-      const [key, signText] = [walletOf(who).address.toLowerCase(), (text: string) => signTextAs(who, text)];
+      const key = walletOf(who).address.toLowerCase();
+      const signText = (text: string) => signTextAs(who, text);
       const player = { account: await scene.account(who), key, venue: VENUE, signText };
       this.tables.push(new Table({ ...options, player, onView: () => undefined, ...more }));
     }

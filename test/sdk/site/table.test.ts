@@ -37,7 +37,8 @@ class Game {
 
   async begin(): Promise<void> {
     const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), stake: STAKE };
-    const [ada, bob] = [await this.scene.account(0), await this.scene.account(1)];
+    const ada = await this.scene.account(0);
+    const bob = await this.scene.account(1);
     const { session } = await ada.openSession(balanceOf(0), { ...terms, game: this.scene.game, startBy: now() + 600n });
     await bob.joinSession(session, balanceOf(1), now() + 600n);
     this.session = session;
@@ -48,7 +49,10 @@ class Game {
     const api = new SequencerApi(this.scene.baseUrl, (url, init) => this.fetcher(url, init));
     const signer = await walletSigner(walletOf(0), VENUE);
     const table = new Table({
-      ...{ api, session: this.session, store: this.store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) },
+      api,
+      session: this.session,
+      store: this.store,
+      rules: await rulesOfCode(SAMPLE_RULES.TicTacToe),
       player: { account: new L2Account(api, accountOf(0), signer), key: signer.address.toLowerCase() },
       forcing: {
         ask: async (signed) => void this.handed.push(signed),
@@ -56,7 +60,8 @@ class Game {
         now: () => Number(now()) + this.late,
         ...forcing,
       },
-      ...{ onView: () => undefined, ...more },
+      onView: () => undefined,
+      ...more,
     });
     const closed = new AbortController();
     const following = (this.ended = table.follow(closed.signal));
@@ -74,16 +79,20 @@ class Game {
 
   /** Marks cells without a page, in turns from this player on. */
   async mark(first: number, ...cells: readonly number[]): Promise<void> {
-    for (const [at, cell] of cells.entries())
+    for (const [at, cell] of cells.entries()) {
       await (await this.scene.account((first + at) % 2)).play(this.session, (first + at) % 2, Uint8Array.of(cell));
+    }
   }
 
   /** Takes the sequencer's present table for the posted one. */
   async post(isCertified = () => false): Promise<PostedTable> {
     const whole = (await this.scene.api.session(this.session))!;
     return {
-      ...{ ...whole, progress: progressOf(whole.players), nonces: whole.players.map(({ nonce }) => nonce) },
-      ...{ isCertified: async () => isCertified(), whole: async () => whole },
+      ...whole,
+      progress: progressOf(whole.players),
+      nonces: whole.players.map(({ nonce }) => nonce),
+      isCertified: async () => isCertified(),
+      whole: async () => whole,
     };
   }
 
@@ -128,8 +137,9 @@ describe("A seat at a table", () => {
     withGame(async (game) => {
       const store = memoryKeyStore();
       const table = await game.open({}, { rules: await lenientRules(), store });
-      for (const move of [zeros(256), zeros(1_000), "0x0", "00"])
+      for (const move of [zeros(256), zeros(1_000), "0x0", "00"]) {
         expect(await table.play({ move })).to.equal("MALFORMED");
+      }
       expect(await store.get(`table:${game.session.opening}:${accountOf(0)}`)).to.equal(undefined);
       expect(await table.play({ move: zeros(255) })).to.equal(undefined);
       await until("cell 0 is marked", () => markAt(table, 0) === 0);
@@ -364,7 +374,8 @@ describe("A seat at a table", () => {
   it(
     "goes on with a table whose ending the sequencer shows and does not post",
     withGame(async (game) => {
-      const [first, { index, opening }] = [await game.post(), game.session];
+      const first = await game.post();
+      const { index, opening } = game.session;
       const ending = { index, kind: "FinishedSession", opening: `${opening}`, game: 1, seats: [], state: "0x040000" };
       game.fetcher = async (url, init) =>
         url.includes("/sessions/")
@@ -509,7 +520,8 @@ describe("A seat at a table", () => {
   it(
     "queues a player's resignation, but not a spectator's",
     withGame(async (game) => {
-      const [table, spectator] = [await game.open(), await game.open({}, { player: undefined })];
+      const table = await game.open();
+      const spectator = await game.open({}, { player: undefined });
       expect([await spectator.resign(), await table.resign()]).to.deep.equal(["ILLEGAL", undefined]);
       const shown = ticTacToe.read(getBytes(table.view.position?.state ?? "0x"));
       expect([table.view.isSending, ticTacToe.result(shown)]).to.deep.equal([true, [0, 10_000]]);
@@ -539,7 +551,8 @@ describe("A seat at a table", () => {
     "has the pot paid by the last mover, and offers a spectator no move",
     withGame(async (game) => {
       await game.mark(0, 0, 4, 1, 8);
-      const [table, spectator] = [await game.open(), await game.open({}, { player: undefined })];
+      const table = await game.open();
+      const spectator = await game.open({}, { player: undefined });
       expect([table.view.canResign, await spectator.play({ move: "0x02" })]).to.deep.equal([true, "BUSY"]);
       await table.play({ move: "0x02" });
       await until("the player and the spectator see the payout", () => table.view.isPaid && spectator.view.isPaid);

@@ -4,7 +4,9 @@ import { watch } from "../../../sdk/site/watch";
 
 describe("Watching a table", () => {
   it("goes on after a site's malformed messages", async () => {
-    const [events, ended, pushed] = [new EventEmitter(), new AbortController(), [] as unknown[]];
+    const events = new EventEmitter();
+    const ended = new AbortController();
+    const pushed = [] as unknown[];
     const socket = {
       readyState: 1,
       send: () => undefined,

@@ -43,7 +43,8 @@ describe("PeerLink", () => {
   const say = (channel: unknown, body: unknown): void => raw.send(JSON.stringify({ channel, body }));
 
   it("brings each channel what is its own, until it leaves", async () => {
-    const [one, two] = [new End(), new End()];
+    const one = new End();
+    const two = new End();
     const leave = link.join("0x01", one);
     link.join("0x02", two);
     say("0x01", 1);
@@ -60,7 +61,8 @@ describe("PeerLink", () => {
   });
 
   it("lets a channel that is opened again take the place of the one before, which cannot make it leave", async () => {
-    const [before, after] = [new End(), new End()];
+    const before = new End();
+    const after = new End();
     const leave = link.join("0x01", before);
     link.join("0x01", after);
     leave();
@@ -70,7 +72,8 @@ describe("PeerLink", () => {
   });
 
   it("tells each channel that a connection is there, whenever it comes", async () => {
-    const [early, late] = [new End(), new End()];
+    const early = new End();
+    const late = new End();
     link.join("0x01", early);
     await arrived();
     link.join("0x02", late);

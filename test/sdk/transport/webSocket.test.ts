@@ -86,7 +86,8 @@ describe("WebSocketTransport", () => {
 
   it("carries texts both ways, whole and in order", async () => {
     const client = connect("/alice");
-    const [here, there] = [new Ear(client), new Ear(alice)];
+    const here = new Ear(client);
+    const there = new Ear(alice);
     await Promise.all([here.untilOpened(1), there.untilOpened(1)]);
     for (const text of TEXTS) {
       client.send(text);
@@ -98,7 +99,8 @@ describe("WebSocketTransport", () => {
   });
 
   it("keeps peers apart by their paths", async () => {
-    const [one, two] = [new Ear(connect("/alice")), new Ear(connect("/bob"))];
+    const one = new Ear(connect("/alice"));
+    const two = new Ear(connect("/bob"));
     await Promise.all([one, two].map((ear) => ear.untilOpened(1)));
     alice.send("for alice");
     bob.send("for bob");
@@ -130,7 +132,8 @@ describe("WebSocketTransport", () => {
     const { port } = server;
     await server.close();
     const client = connectPeer(`ws://127.0.0.1:${port}/alice`, stopped.signal);
-    const [here, there] = [new Ear(client), new Ear(alice)];
+    const here = new Ear(client);
+    const there = new Ear(alice);
     for (const opened of [1, 2]) {
       server = await servePeers(peers(), { port });
       await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
@@ -164,7 +167,8 @@ describe("WebSocketTransport", () => {
         return () => undefined;
       },
     );
-    const [here, there] = [new Ear(client), new Ear(alice)];
+    const here = new Ear(client);
+    const there = new Ear(alice);
     for (const opened of [1, 2]) {
       await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
       client.send(`connection ${opened}`);
@@ -184,7 +188,8 @@ describe("WebSocketTransport", () => {
     server = await servePeers(peers(), { watch });
     // This client hears the server all the time, so only the server can find out that it is not heard itself.
     const client = connect("/alice");
-    const [here, there] = [new Ear(client), new Ear(alice)];
+    const here = new Ear(client);
+    const there = new Ear(alice);
     for (const opened of [1, 2]) {
       await Promise.all([here, there].map((ear) => ear.untilOpened(opened)));
       client.send(`connection ${opened}`);
@@ -307,7 +312,8 @@ describe("WebSocketTransport", () => {
       made += 1;
       return new WebSocket(url("/alice")) as unknown as SocketLike;
     }, stopped.signal);
-    const [here, there] = [new Ear(client), new Ear(alice)];
+    const here = new Ear(client);
+    const there = new Ear(alice);
     await Promise.all([here, there].map((each) => each.untilOpened(1)));
     client.close();
     alice.close();

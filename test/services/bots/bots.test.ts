@@ -25,7 +25,8 @@ import { until } from "../../support/until";
 const filesIn = (folder: string) => ({ keyFile: join(folder, "bots.key"), tokenSecretFile: join(folder, "secret") });
 
 async function run(config: BotsConfig): Promise<() => Promise<void>> {
-  const [end, { parts, closables }] = [new AbortController(), await startBots(config, SILENT)];
+  const end = new AbortController();
+  const { parts, closables } = await startBots(config, SILENT);
   const working = Promise.allSettled(parts.map((part) => part(end.signal)));
   return async () => {
     end.abort();
@@ -36,20 +37,31 @@ async function run(config: BotsConfig): Promise<() => Promise<void>> {
 
 /** Starts a web server and the bots service, and opens the accounts of two hard bots. */
 async function siteWithBots(scene: Scene) {
-  const [folder, port] = [temporaryFolder("bots-"), await freePort()];
+  const folder = temporaryFolder("bots-");
+  const port = await freePort();
   const site = await startPlaySite(scene, { bots: `http://127.0.0.1:${port}` });
   const config: BotsConfig = {
-    ...{ ...filesIn(folder), maxSeats: 40, host: "127.0.0.1", port, proxies: [], venue: VENUE, ownsSequencer: true },
-    ...{ sequencer: scene.baseUrl, sponsor: "http://127.0.0.1:9", web: site.server.origin },
+    ...filesIn(folder),
+    maxSeats: 40,
+    host: "127.0.0.1",
+    port,
+    proxies: [],
+    venue: VENUE,
+    ownsSequencer: true,
+    sequencer: scene.baseUrl,
+    sponsor: "http://127.0.0.1:9",
+    web: site.server.origin,
     store: { sqlite: join(folder, "bots.sqlite") },
   };
   const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
-  for (const bot of bots)
+  for (const bot of bots) {
     scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
+  }
   await until("the second bot has an account", async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
   let stop = await run(config);
   return {
-    ...{ ...site, bots },
+    ...site,
+    bots,
     async restart(meanwhile: () => Promise<unknown>) {
       await stop();
       await meanwhile();
@@ -74,8 +86,9 @@ describe("The bots service", () => {
       const mark = async (): Promise<void> => {
         const session = await api.session(table);
         const [cell] = session ? ticTacToe.choices(ticTacToe.read(getBytes(session.state)), 0) : [];
-        if (session && cell !== undefined)
+        if (session && cell !== undefined) {
           await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
+        }
       };
       await restart(mark);
       await until("the game against the bot is finished", () =>
@@ -88,7 +101,8 @@ describe("The bots service", () => {
   it(
     "joins no table with a wager, other settings, or another person [BOTS-3]",
     withBots(async ({ server, player: enter, bots: [bot = ""] }, { api, game }) => {
-      const [{ account, balance }, friend] = [await enter(0), await enter(1)];
+      const { account, balance } = await enter(0);
+      const friend = await enter(1);
       const usual = {
         ...FREE,
         game,
@@ -99,8 +113,12 @@ describe("The bots service", () => {
         startBy: now() + 60n,
       };
       const changes = [
-        ...[{ stake: 1n }, { moveSeconds: 3_600, lifeSeconds: 360_000 }, { setup: Uint8Array.of(1) }],
-        ...[{ guests: [] }, { players: 3, guests: [bot, friend.address] }, { players: 3, guests: [bot, bot] }],
+        { stake: 1n },
+        { moveSeconds: 3_600, lifeSeconds: 360_000 },
+        { setup: Uint8Array.of(1) },
+        { guests: [] },
+        { players: 3, guests: [bot, friend.address] },
+        { players: 3, guests: [bot, bot] },
       ];
       for (const [at, change] of changes.entries()) {
         const { session } = await account.openSession(balance, { ...usual, ...change });
@@ -137,7 +155,12 @@ describe("The bots' tables on PostgreSQL", () => {
   let time = 0;
   const newProcess = () => new BotTables(engine.db, 40, { now: () => time });
   const tableOf = (opening: number, address = `${opening}`, weight = 1n) => ({
-    ...{ opening: `${opening}`, leaf: 1n, weight, client: `${opening}`, address, ip: address },
+    opening: `${opening}`,
+    leaf: 1n,
+    weight,
+    client: `${opening}`,
+    address,
+    ip: address,
   });
 
   before(async () => {

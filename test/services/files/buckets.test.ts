@@ -24,8 +24,9 @@ function standIn(): Server {
     const { pathname, searchParams } = new URL(`${request.url}`, "http://store");
     const key = pathname.slice("/bucket/".length);
     if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return response.writeHead(403).end();
-    if (!pathname.startsWith("/bucket/"))
+    if (!pathname.startsWith("/bucket/")) {
       return response.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
+    }
     if (key === "") {
       const from = Number(searchParams.get("continuation-token"));
       const found = [...objects].filter(([name]) => name.startsWith(`${searchParams.get("prefix")}`)).slice(from);
@@ -58,7 +59,8 @@ describe("A bucket", () => {
 
   for (const [name, open] of Object.entries({ disk: () => diskBucket(temporaryFolder("bucket-")), S3: s3 })) {
     it(`writes, reads, lists and deletes objects: ${name}`, async () => {
-      const [bucket, folder] = [open(), randomUUID()];
+      const bucket = open();
+      const folder = randomUUID();
       const read = async (path: string) => [await bucket.sizeOf(path), (await bucket.get(path))?.toString()];
       expect(await bucket.list(folder)).to.deep.equal([]);
       const names = Array.from({ length: MANY }, (_, at) => `${at}`);
@@ -87,7 +89,8 @@ describe("A bucket", () => {
   it("gives one site the files of another, counts them within a minute, and forgets what the other has deleted", async () => {
     let now = 0;
     const [one, other] = [s3(), s3()].map((bucket) => new FileStore(bucket, { monotonic: () => now }));
-    const [before, blocks] = [await other!.used(), blocksOf(Buffer.alloc(1_500_000, randomUUID()))];
+    const before = await other!.used();
+    const blocks = blocksOf(Buffer.alloc(1_500_000, randomUUID()));
     const [leaf, , root] = blocks.map(({ cid }) => cid);
     await one!.put(blocks);
     now += 60_000;

@@ -18,7 +18,9 @@ import { ALICE, BOB, CAROL, FileServerScene, codeOf, signal } from "../../suppor
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const fileOf = (fill: string, size = 10_000): Buffer => Buffer.alloc(size, fill);
-const [ONE, TWO, THREE] = [fileOf("1"), fileOf("2"), fileOf("3")];
+const ONE = fileOf("1");
+const TWO = fileOf("2");
+const THREE = fileOf("3");
 const LARGE = fileOf("abcdefg", 2 * BLOCK_BYTES + 1);
 const at = (x: number) => ({ parcel: [x, 0] }) as const;
 
@@ -53,7 +55,8 @@ describe("A host", () => {
   });
 
   it("lets any page read and upload, and serves an uploaded script as a download alone", async () => {
-    const [{ put, url }, script] = [await town.start(), Buffer.from("alert(1)")];
+    const { put, url } = await town.start();
+    const script = Buffer.from("alert(1)");
     town.list(BOB, script);
     await put([script], { account: BOB });
     const { cid } = fileIdOf(script);
@@ -67,11 +70,12 @@ describe("A host", () => {
       expect(headers["content-type"]).to.match(/^application\/(octet-stream|vnd.ipld.raw|x-bittorrent)$/);
       expect(headers["content-security-policy"]).to.match(/^sandbox;/);
     }
-    for (const path of ["/grid", `/ipfs/${fileIdOf(ONE).cid}`, "/ipfs/nothing"])
+    for (const path of ["/grid", `/ipfs/${fileIdOf(ONE).cid}`, "/ipfs/nothing"]) {
       expect(Object.fromEntries((await fetch(url + path)).headers)).to.include({
         "access-control-allow-origin": "*",
         "cache-control": "no-store",
       });
+    }
     expect(
       (await fetch(`${url}/files/${cid}`, { method: "OPTIONS" })).headers.get("access-control-allow-methods"),
     ).to.include("PUT");
@@ -91,11 +95,12 @@ describe("A host", () => {
       town.listings = [];
       const { put, holds } = await town.start({ maxBytes: 100_000 });
       const owned = pledges.map(([account]) => Array.from({ length: 10 }, (_, each) => fileOf(`${account}${each}`)));
-      for (const [place, [account, cos]] of pledges.entries())
+      for (const [place, [account, cos]] of pledges.entries()) {
         for (const file of owned[place]!) {
           town.list(account, file, cos);
           await put([file], { account });
         }
+      }
       return owned.map((files) => holds(...files).filter(Boolean).length);
     };
     expect(
@@ -212,7 +217,8 @@ describe("A host", () => {
   });
 
   it("deletes a blocked file, and keeps the leaves that it shares with a lawful one [FILES-8]", async () => {
-    const [{ put, refresh, statuses, host, url }, lawful] = [await town.start(), LARGE.subarray(0, BLOCK_BYTES + 5)];
+    const { put, refresh, statuses, host, url } = await town.start();
+    const lawful = LARGE.subarray(0, BLOCK_BYTES + 5);
     for (const file of [LARGE, lawful]) town.list(BOB, file);
     await put([LARGE, lawful], { account: BOB });
     town.blocked = [digestOf(fileIdOf(LARGE).cid)];
@@ -231,8 +237,9 @@ describe("A host", () => {
     for (const [x, models] of [
       [1, [ONE, TWO]],
       [2, [TWO]],
-    ] as const)
+    ] as const) {
       await put(town.build(x, models), at(x));
+    }
     expect(await put(town.build(3, []), at(3))).to.equal("BLOCKED");
     await refresh();
     town.now += 60_000;
@@ -253,17 +260,20 @@ describe("A host", () => {
       const used = (await disk.list("blocks")).reduce((sum, { size }) => sum + size, bytes.length);
       return used > 1_100_000 ? Promise.reject(full("")) : disk.put(path, bytes);
     };
-    const [first, max] = [await town.start({}, { bucket: { ...disk, put } }), fileOf("x", 1_000_000)];
+    const first = await town.start({}, { bucket: { ...disk, put } });
+    const max = fileOf("x", 1_000_000);
     for (const file of [LARGE, max]) town.list(BOB, file);
     expect(await first.put([LARGE], { account: BOB })).to.equal("FULL");
     expect(await (await town.start({}, { bucket: disk })).statuses(LARGE)).to.deep.equal([404]);
     expect(await first.put([max], { account: BOB })).to.equal("OK");
   });
 
-  for (const written of [0, 1, 3])
+  for (const written of [0, 1, 3]) {
     it(`serves nothing of an upload that a kill ends after ${written} of 4 blocks, and gets its space back`, async () => {
-      const [folder, file] = [temporaryFolder("host-"), fileIdOf(LARGE)];
-      const [disk, kept] = [diskBucket(folder), () => readdirSync(folder, { recursive: true }).join()];
+      const folder = temporaryFolder("host-");
+      const file = fileIdOf(LARGE);
+      const disk = diskBucket(folder);
+      const kept = () => readdirSync(folder, { recursive: true }).join();
       town.list(BOB, LARGE);
       await new Promise((killed, reject) => {
         let left = written;
@@ -276,8 +286,9 @@ describe("A host", () => {
         started.then(async ({ host }) => (await host.admit(file, { account: BOB }))(LARGE)).catch(reject);
       });
       const { host, url, refresh } = await town.start({}, { bucket: diskBucket(folder) });
-      for (const path of ["files", "ipfs", "torrents"])
+      for (const path of ["files", "ipfs", "torrents"]) {
         expect((await fetch(`${url}/${path}/${file.cid}`)).status).to.equal(404);
+      }
       expect([host.store.sizes.size, kept().includes("half")]).to.deep.equal([written, false]);
       for (const passed of [0, GRACE_MS]) {
         town.now += passed;
@@ -285,6 +296,7 @@ describe("A host", () => {
       }
       expect([await host.store.used(), kept().includes("baf")]).to.deep.equal([0, false]);
     });
+  }
 
   it("neither takes a root for its file nor forgets a block, when an upload ends during a request", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
@@ -324,7 +336,8 @@ describe("A host", () => {
   });
 
   it("copies the town, which stands without the first host and the index, also after a restart", async () => {
-    const [first, bucket] = [await town.start(), diskBucket(temporaryFolder("host-"))];
+    const first = await town.start();
+    const bucket = diskBucket(temporaryFolder("host-"));
     const files = town.build(1, [ONE, LARGE]);
     await first.put(files, at(1));
     const liar = await town.serve((_request, response) => response.end("lie"));
@@ -373,33 +386,39 @@ describe("A host", () => {
     expect(await site.statuses(ONE, TWO)).to.deep.equal([200, 404]);
   });
 
-  for (const route of ["files", "ipfs"])
+  for (const route of ["files", "ipfs"]) {
     it(`holds a client to its limit when its requests for /${route} come at once`, async () => {
-      const [{ host }, leaf] = [await town.start({ requestsPerSecond: 1 }), fileOf("x", 1_000_000)];
+      const { host } = await town.start({ requestsPerSecond: 1 });
+      const leaf = fileOf("x", 1_000_000);
       await host.store.put(blocksOf(leaf));
-      const [app, url] = [buildFiles(host), `/${route}/${fileIdOf(leaf).cid}`];
+      const app = buildFiles(host);
+      const url = `/${route}/${fileIdOf(leaf).cid}`;
       const responses = await Promise.all(Array.from({ length: 30 }, () => app.inject(url)));
       expect(responses.filter(({ statusCode }) => statusCode === 200).length).to.be.within(1, 6);
     });
+  }
 
   const ACROSS_BLOCKS = `bytes=${BLOCK_BYTES - 1}-${BLOCK_BYTES}`;
   async function serveRanges() {
     const { host } = await town.start({ requestsPerSecond: 1 });
     await host.store.put(blocksOf(LARGE));
-    const [app, url] = [buildFiles(host), `/files/${fileIdOf(LARGE).cid}`];
+    const app = buildFiles(host);
+    const url = `/files/${fileIdOf(LARGE).cid}`;
     return { host, statusOf: async (range: string) => (await app.inject({ url, headers: { range } })).statusCode };
   }
 
   it("charges a byte range for every block that it touches", async () => {
-    const [{ statusOf }, statuses] = [await serveRanges(), [] as number[]];
+    const { statusOf } = await serveRanges();
+    const statuses = [] as number[];
     for (let count = 0; count < 4; count++) statuses.push(await statusOf(ACROSS_BLOCKS));
     expect(statuses).to.deep.equal([206, 206, 206, 429]);
   });
 
   it("counts a byte range as a large download if it touches several blocks", async () => {
     const { host, statusOf } = await serveRanges();
-    for (let count = 0; count < LARGE_DOWNLOADS.perClient; count++)
+    for (let count = 0; count < LARGE_DOWNLOADS.perClient; count++) {
       host.allowance.startDownload(anonymousClient("127.0.0.1"), () => undefined);
+    }
     expect([await statusOf(ACROSS_BLOCKS), await statusOf(`bytes=0-${BLOCK_BYTES - 1}`)]).to.deep.equal([503, 206]);
   });
 
@@ -411,7 +430,8 @@ describe("A host", () => {
   });
 
   it("bounds the memory of uploads, and makes room for those of another address", async () => {
-    const [allowance, interrupted] = [new Allowance(50, { monotonic: () => 0 }), [] as string[]];
+    const allowance = new Allowance(50, { monotonic: () => 0 });
+    const interrupted = [] as string[];
     const upload = (ip: string, size: number, done = Promise.resolve()) =>
       codeOf(
         allowance.uploading(

@@ -11,7 +11,9 @@ import { SITE, UNREADABLE, gameOf, startGameFilesSite, type GameFilesSite } from
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("The files of games, through a site", () => {
-  let [uris, directory, origin] = [new Map<number, string>(), "", ""];
+  let uris = new Map<number, string>();
+  let directory = "";
+  let origin = "";
   /** The indexer's response to every request for versions. */
   let versions: object = [];
   let site: GameFilesSite | undefined;
@@ -79,10 +81,8 @@ describe("The files of games, through a site", () => {
     const game = gameOf(2_500_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
     const { cid } = fileIdOf(game.board);
-    const [board, file] = [
-      await fetch(`${origin}/boards/${cid}`, { headers: { "sec-fetch-dest": "iframe" } }),
-      await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } }),
-    ];
+    const board = await fetch(`${origin}/boards/${cid}`, { headers: { "sec-fetch-dest": "iframe" } });
+    const file = await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } });
     expect(Object.fromEntries(board.headers)).to.include(boardHeaders(SITE));
     expect(game.board.equals(Buffer.from(await board.arrayBuffer()))).to.equal(true);
     expect([file.status, await file.text()]).to.deep.equal([206, `${game.board.subarray(1_048_573, 1_048_579)}`]);
@@ -90,10 +90,11 @@ describe("The files of games, through a site", () => {
       "content-type": "application/octet-stream",
       "content-disposition": "attachment",
     });
-    for (const block of [...blocksOf(game.board), { cid: "bafkqaaa", bytes: new Uint8Array() }])
+    for (const block of [...blocksOf(game.board), { cid: "bafkqaaa", bytes: new Uint8Array() }]) {
       expect(
         Buffer.from(await (await fetch(`${origin}/ipfs/${block.cid}?format=raw`)).arrayBuffer()).equals(block.bytes),
       ).to.equal(true);
+    }
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
   });
 
@@ -109,7 +110,8 @@ describe("The files of games, through a site", () => {
   });
 
   it("lists a game only with the manifest that the operator has named, and keeps the board of running tables [FILES-4, FILES-5]", async () => {
-    const [first, second] = [gameOf(100, 1), gameOf(100, 2)];
+    const first = gameOf(100, 1);
+    const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
     for (const id of [1, 2]) await publish(id, first);
     expect((await read<HostedGame[]>("/games")).map(({ id }) => id)).to.deep.equal([1]);
@@ -120,13 +122,15 @@ describe("The files of games, through a site", () => {
     await publish(1, second);
     expect([await read("/games"), await has(first.board)]).to.deep.equal([[], true]);
     expect(await read("/games/1")).to.include({
-      ...{ cid: second.cid, isListed: false },
+      cid: second.cid,
+      isListed: false,
       listedBoard: fileIdOf(first.board).cid,
     });
   });
 
   it("keeps the listed board of a game that came from a peer, when its developer uploads a manifest alone", async () => {
-    const [first, second] = [gameOf(100, 1), gameOf(100, 2)];
+    const first = gameOf(100, 1);
+    const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
     await publish(1, first);
     rmSync(join(directory, "games/1"));

@@ -36,11 +36,12 @@ describe("GameFiles", () => {
   });
   after(() => isLimited.disable());
 
-  for (const [title, request] of Object.entries({ upload: () => games.admit(1, FILE), read: () => games.game(1) }))
+  for (const [title, request] of Object.entries({ upload: () => games.admit(1, FILE), read: () => games.game(1) })) {
     it(`serves a listed game while another client's ${title} exceeds its rate limit`, async () => {
       const [, game] = await Promise.all([overLimit(request), games.game(1)]);
       expect(game).to.include({ isListed: true, code: "0x00" });
     });
+  }
 
   it("serves the rules while another client's read of them exceeds its rate limit", async () => {
     await games.listed();

@@ -16,7 +16,9 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 // Lets aria2 and Kubo download a file through a site, on loopback. It needs `aria2c`, `ipfs` and `openssl`.
 
 const FILE = Buffer.alloc(2_500_000, "abcdefg");
-const [{ cid }, folder, town] = [fileIdOf(FILE), temporaryFolder("judges-"), new FileServerScene()];
+const { cid } = fileIdOf(FILE);
+const folder = temporaryFolder("judges-");
+const town = new FileServerScene();
 const env = { ...process.env, IPFS_PATH: join(folder, "ipfs"), IPFS_TELEMETRY: "off" };
 const run = async (program: string, line: string): Promise<Buffer> =>
   (
@@ -57,11 +59,9 @@ async function byKubo(url: string): Promise<void> {
   ).unref();
   await once(proxy.listen(0, "127.0.0.1"), "listening");
   const provider = {
-    ...{
-      Schema: "peer",
-      ID: "12D3KooWCjfPiojcCUmv78Wd1NJzi4Mraj1moxigp7AfQVQvGLwH",
-      Protocols: ["transport-ipfs-gateway-http"],
-    },
+    Schema: "peer",
+    ID: "12D3KooWCjfPiojcCUmv78Wd1NJzi4Mraj1moxigp7AfQVQvGLwH",
+    Protocols: ["transport-ipfs-gateway-http"],
     Addrs: [`/ip4/127.0.0.1/tcp/${(proxy.address() as AddressInfo).port}/tls/http`],
   };
   const router = await town.serve((_asked, response) =>
@@ -72,7 +72,8 @@ async function byKubo(url: string): Promise<void> {
   await run("ipfs", "init --profile=test,unixfs-v1-2025");
   const path = join(env.IPFS_PATH, "config");
   const changed = {
-    ...{ HTTPRetrieval: { Enabled: true, TLSInsecureSkipVerify: true }, Provide: { Enabled: false } },
+    HTTPRetrieval: { Enabled: true, TLSInsecureSkipVerify: true },
+    Provide: { Enabled: false },
     Routing: { Type: "delegated", DelegatedRouters: [router] },
   };
   writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), ...changed }));

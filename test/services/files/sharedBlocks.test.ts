@@ -3,7 +3,8 @@ import { SharedBlocks } from "../../../services/files/store/sharedBlocks";
 
 describe("SharedBlocks", () => {
   it("reads a block once for concurrent downloads, and forgets it when the last one stops", async () => {
-    const [block, reads] = [Buffer.alloc(200_000), [] as string[]];
+    const block = Buffer.alloc(200_000);
+    const reads = [] as string[];
     const blocks = new SharedBlocks({ block: async (cid) => (reads.push(cid), block) });
     const leaves = ["a", "b"].map((cid) => ({ cid, size: block.length }));
     const start = async () => {

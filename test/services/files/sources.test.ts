@@ -11,7 +11,8 @@ describe("A host's reading of the index", () => {
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];
     const indexer = await listen(({ url = "" }, response) => {
       const { pathname, searchParams } = new URL(url, "http://index");
-      const [only, from] = [searchParams.get("account"), Number(searchParams.get("before"))];
+      const only = searchParams.get("account");
+      const from = Number(searchParams.get("before"));
       const all = pathname === "/api/files" ? files.filter(({ account }) => account === (only ?? account)) : [];
       const to = from + Number(searchParams.get("limit"));
       response.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));

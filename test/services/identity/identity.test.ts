@@ -46,7 +46,10 @@ const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
 describe("The service identity, judged by openid-client", () => {
   const stops: (() => Promise<unknown>)[] = [];
   let client: typeof import("openid-client");
-  let [origin, files, service, aheadMs] = ["", "", "", 0];
+  let origin = "";
+  let files = "";
+  let service = "";
+  let aheadMs = 0;
 
   /** Runs the service behind the pages' proxy, and returns the URLs of both. */
   async function startSite(
@@ -55,7 +58,8 @@ describe("The service identity, judged by openid-client", () => {
     port = 0,
   ): Promise<readonly [string, string]> {
     const config = {
-      ...{ ...identitySettings.parse(settings), origin },
+      ...identitySettings.parse(settings),
+      origin,
       ...LOCAL,
       store,
       files,
@@ -102,9 +106,11 @@ describe("The service identity, judged by openid-client", () => {
           },
     );
     files = await host.listen(LOCAL);
-    const [folder, port] = [temporaryFolder("identity-"), await freePort()];
+    const folder = temporaryFolder("identity-");
+    const port = await freePort();
     origin = `http://127.0.0.1:${port}`;
-    const [google, apple] = [await startStandIn("google", origin, folder), await startStandIn("apple", origin, folder)];
+    const google = await startStandIn("google", origin, folder);
+    const apple = await startStandIn("apple", origin, folder);
     stops.push(() => host.close(), google.stop, apple.stop);
     const settings = { origin, google: google.settings, apple: apple.settings };
     [, service] = await startSite({ sqlite: join(folder, "identity.sqlite") }, settings, port);
@@ -123,10 +129,14 @@ describe("The service identity, judged by openid-client", () => {
 
   /** A game's request, and its way to redeem the answer. */
   async function requestOf(game: number, more = {}, at = origin) {
-    const [config, pkceCodeVerifier] = [await configOf(game, at), client.randomPKCECodeVerifier()];
+    const config = await configOf(game, at);
+    const pkceCodeVerifier = client.randomPKCECodeVerifier();
     const url = client.buildAuthorizationUrl(config, {
-      ...{ redirect_uri: pageOf(game), scope: "openid", code_challenge_method: "S256" },
-      ...{ code_challenge: await client.calculatePKCECodeChallenge(pkceCodeVerifier), ...more },
+      redirect_uri: pageOf(game),
+      scope: "openid",
+      code_challenge_method: "S256",
+      code_challenge: await client.calculatePKCECodeChallenge(pkceCodeVerifier),
+      ...more,
     });
     expect(url.origin + url.pathname).to.equal(`${at}/login`);
     const redeem = ({ redirect }: { redirect: string }, by = config, verifier = pkceCodeVerifier) =>
@@ -165,8 +175,9 @@ describe("The service identity, judged by openid-client", () => {
     const follow = (from: Response, more = "") =>
       fetch(new URL(from.headers.get("location") + more, url), { redirect: "manual", headers: { cookie } });
     const end = await follow(await follow(begun, `?name=${name}`));
-    if (provider === "google")
+    if (provider === "google") {
       return { provider, flow, response: new URL(`${end.headers.get("location")}`).search.slice(1) };
+    }
     const fields = [...(await end.text()).matchAll(/name="(\w+)" value="([^"]*)"/g)].map(
       ([, key = "", value = ""]): [string, string] => [key, value],
     );
@@ -190,13 +201,19 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("refuses a signature that is another's, for another site or request, used or expired [IDENTITY-2]", async () => {
-    const [ada, { query }, other] = [randomWallet(), await requestOf(1), await requestOf(1)];
-    const [used, late] = [await proofOf(ada, query), await proofOf(ada, query)];
+    const ada = randomWallet();
+    const { query } = await requestOf(1);
+    const other = await requestOf(1);
+    const used = await proofOf(ada, query);
+    const late = await proofOf(ada, query);
     await send(query, { proof: used });
     const proofs = [
       await proofOf(ada, query, { signer: randomWallet() }),
       await proofOf(ada, query, { signedFor: "https://thief.example" }),
-      ...[await proofOf(ada, other.query), await proofOf(ada), used, { ...late, signature: "0x" }],
+      await proofOf(ada, other.query),
+      await proofOf(ada),
+      used,
+      { ...late, signature: "0x" },
     ];
     for (const proof of proofs) expect(await failureOf(send(query, { proof }))).to.equal("BAD_PROOF");
     expect(await failureOf(accountOf(late))).to.equal("BAD_PROOF");
@@ -236,13 +253,15 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("binds a native game's code to its port and to PKCE [IDENTITY-4]", async () => {
-    const [ada, native] = [randomWallet(), { redirect_uri: "http://127.0.0.1:50123/back" }];
+    const ada = randomWallet();
+    const native = { redirect_uri: "http://127.0.0.1:50123/back" };
     const { back, redeem } = await logIn(ada, 2, native);
     expect(await failureOf(redeem({ redirect: back.redirect.replace(":50123", ":50124") }))).to.equal("invalid_grant");
     const unprotected = await logIn(ada, 2, { ...native, code_challenge: "", code_challenge_method: "" });
     expect(await failureOf(unprotected.redeem(unprotected.back))).to.equal("invalid_request");
-    for (const uri of ["http://127.0.0.1:50123/other", ...NATIVE])
+    for (const uri of ["http://127.0.0.1:50123/other", ...NATIVE]) {
       expect(await failureOf(logIn(ada, 1, { redirect_uri: uri }))).to.equal("REQUEST_REJECTED");
+    }
   });
 
   it("redeems a code once, for its own game and verifier, and ends the login of a replayed one [IDENTITY-4]", async () => {
@@ -272,9 +291,11 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   it("shows an account its own logins, and lets only it end one", async () => {
-    const [ada, thief] = [randomWallet(), await proofOf(randomWallet())];
+    const ada = randomWallet();
+    const thief = await proofOf(randomWallet());
     const { config, back, redeem } = await logIn(ada, 1);
-    const [{ access_token: token }, proof] = [await redeem(back), await proofOf(ada)];
+    const { access_token: token } = await redeem(back);
+    const proof = await proofOf(ada);
     const end = (await accountOf(proof)).logins[0]?.id;
     expect(await accountOf(thief, { end })).to.deep.equal({ logins: [], bindings: [], log: [] });
     expect(await failureOf(client.fetchUserInfo(config, token, ada.address))).to.equal("none");
@@ -292,11 +313,9 @@ describe("The service identity, judged by openid-client", () => {
   for (const provider of PROVIDERS) {
     it(`logs in by a bound account, unless the game demands the key: ${provider}`, async () => {
       const ada = randomWallet();
-      const [proof, { query, redeem }, strict] = [
-        await proofOf(ada),
-        await requestOf(1),
-        await requestOf(1, { acr_values: "key" }),
-      ];
+      const proof = await proofOf(ada);
+      const { query, redeem } = await requestOf(1);
+      const strict = await requestOf(1, { acr_values: "key" });
       const attempt = async (asked = query) => send(asked, { bound: await visit(provider, "ada") });
       expect(await failureOf(attempt())).to.equal("NOT_BOUND");
       expect((await accountOf(proof, { bind: await visit(provider, "ada") })).bindings).to.deep.equal([provider]);
@@ -311,8 +330,10 @@ describe("The service identity, judged by openid-client", () => {
   }
 
   it("binds only with both logins from one browser, and never takes a binding from its account [IDENTITY-5]", async () => {
-    const [ada, thief] = [await proofOf(randomWallet()), await proofOf(randomWallet())];
-    const [own, foreign] = [await visit("apple", "eve"), await visit("apple", "thief")];
+    const ada = await proofOf(randomWallet());
+    const thief = await proofOf(randomWallet());
+    const own = await visit("apple", "eve");
+    const foreign = await visit("apple", "thief");
     expect(await failureOf(accountOf(ada, { bind: { ...foreign, flow: own.flow } }))).to.equal("PROVIDER_REJECTED");
     expect(await failureOf(accountOf({ ...thief, address: ada.address }, { bind: foreign }))).to.equal("BAD_PROOF");
     await accountOf(ada, { bind: own });
@@ -331,7 +352,8 @@ describe("The service identity, judged by openid-client", () => {
 
   it("needs no setting, and keeps what is made under another host name apart", async () => {
     const [at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
-    const [ada, other] = [randomWallet(), at.replace("127.0.0.1", "localhost")];
+    const ada = randomWallet();
+    const other = at.replace("127.0.0.1", "localhost");
     const { back, redeem } = await logIn(ada, 1, {}, other);
     const tokens = await redeem(back);
     expect(tokens.claims()?.iss).to.equal(`${other}/identity`);
@@ -364,11 +386,12 @@ describe("The service identity, judged by openid-client", () => {
       ["jwks", "userinfo", "token"].map((path) => fetch(`${at}/identity/${path}`, { redirect: "manual" })),
     );
     expect(responses.map(({ status }) => status)).to.deep.equal([200, 503, 503]);
-    for (const { headers } of responses)
+    for (const { headers } of responses) {
       expect([headers.get("content-type"), headers.get("set-cookie")]).to.deep.equal([
         "application/json; charset=utf-8",
         null,
       ]);
+    }
   });
 
   /** Checks that a flood of log entries costs its writer alone, and that nothing outlives its time. */
@@ -380,8 +403,9 @@ describe("The service identity, judged by openid-client", () => {
     await openTables(engine);
     const records = new Records(engine.db, "https://flooded.example", { now: () => 0 });
     const writers = [...Array<string>(3).fill("ada"), ...Array<string>(20).fill("thief")];
-    for (const [at, writer] of writers.entries())
+    for (const [at, writer] of writers.entries()) {
       await records.put("Log", `${at}`, {}, { seconds: 1 + at, owner: writer, writer });
+    }
     const counts = () =>
       Promise.all(["ada", "thief"].map(async (owner) => (await records.find("Log", "owner", owner)).length));
     await sweep(engine.db, 0, 15);
@@ -397,8 +421,10 @@ describe("The service identity, judged by openid-client", () => {
   it("shares its secrets and logins with another site on the same PostgreSQL", async () => {
     const postgres = await startPostgres();
     stops.push(() => postgres.stop());
-    const [store, port] = [{ postgres: await postgres.createDatabase("identity") }, await freePort()];
-    const [ada, at] = [randomWallet(), `http://127.0.0.1:${port}`];
+    const store = { postgres: await postgres.createDatabase("identity") };
+    const port = await freePort();
+    const ada = randomWallet();
+    const at = `http://127.0.0.1:${port}`;
     const [, [second]] = await Promise.all([startSite(store, { origin: at }, port), startSite(store, { origin: at })]);
     const { query, redeem } = await requestOf(1, {}, at);
     const proof = await proofOf(ada, query, { at });

@@ -11,7 +11,8 @@ import { IndexerStore } from "../../../services/indexer/indexerStore";
 describe("An attestation whose reading has failed", () => {
   it("is tried again before a flood of later ones", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
-    const [asked, log] = [[] as string[], createLog({ operator: "test", level: "error" }, process.stdout)];
+    const asked = [] as string[];
+    const log = createLog({ operator: "test", level: "error" }, process.stdout);
     const home = {
       config: { external: { EAS: { address: "" } } },
       reader: { finalized: async () => undefined },
@@ -20,11 +21,12 @@ describe("An attestation whose reading has failed", () => {
     /** Indexes attestations at a second, and reads once. */
     const step = async (now: number, uids: readonly string[]): Promise<void> => {
       const changes = new Changes();
-      for (const key of uids)
+      for (const key of uids) {
         EAS_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as OccurrenceOf<
           EASAbi,
           "Attested"
         >);
+      }
       await changes.write(store);
       await readAttestations(home, { store, log, clock: { now: () => 1_000 * now } }, new AbortController().signal);
     };

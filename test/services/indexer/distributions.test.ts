@@ -62,7 +62,8 @@ describe("The index of distributions", () => {
       const [free, locked] = await declare(symbol);
       await (await create(symbol, [free, ...instead(locked)])).issue(locked.account, locked.amount);
     }
-    for (const symbol of Object.keys(frauds))
+    for (const symbol of Object.keys(frauds)) {
       expect(await get(symbol), symbol).to.deep.equal({ state: "broken", allocations: [] });
+    }
   });
 });

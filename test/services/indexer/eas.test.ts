@@ -17,7 +17,8 @@ const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid })
 
 describe("Records, in the index and for a reader who does not trust it", () => {
   let [scene, endpoint, indexer] = [] as unknown as [EasScene, InProcessEndpoint, RunningIndexer];
-  let [servedLogs, rejectedText] = ["", ""];
+  let servedLogs = "";
+  let rejectedText = "";
   async function list(query: string): Promise<EasAttestationPage> {
     await indexer.reached(await ethers.provider.getBlockNumber());
     return indexer.until<EasAttestationPage>(
@@ -38,8 +39,9 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     scene = await easScene(await deployHome());
     endpoint = await startInProcessEndpoint((method, result) => {
       if (method === "eth_getLogs") servedLogs += JSON.stringify(result);
-      if (method === "eth_call" && rejectedText && `${result}`.includes(Buffer.from(rejectedText).toString("hex")))
+      if (method === "eth_call" && rejectedText && `${result}`.includes(Buffer.from(rejectedText).toString("hex"))) {
         throw new Error("out of gas");
+      }
       return result;
     });
     indexer = await runIndexer([
@@ -65,8 +67,9 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     const imitation = await step(stranger, "茶 & 7", mill);
     expect(await uids("kind=trace")).to.deep.equal([first, second, imitation]);
     expect(await uids(`lot=${encodeURIComponent("茶 & 7")}&depth=1`)).to.deep.equal([first, imitation]);
-    for (const claimed of [undefined, [...stray, imitation, id("none"), first, second, second]])
+    for (const claimed of [undefined, [...stray, imitation, id("none"), first, second, second]]) {
       expect(shapeOf((await examine(first, claimed)).trace)).to.deep.equal([first, second]);
+    }
     for (const uid of stray) expect(await examine(uid, stray)).to.equal("stray");
     expect([(await examine(second)).listing, (await examine(second, [])).listing]).to.deep.equal(["whole", "behind"]);
   });
@@ -74,7 +77,8 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   it("show a fork from each of its steps, and a second beginning as one [EAS-3]", async () => {
     const { farm, mill, shop, step } = scene;
     const first = await step(farm, "honey", mill);
-    const [left, right] = [await step(mill, "honey", shop, first), await step(mill, "honey", farm, first)];
+    const left = await step(mill, "honey", shop, first);
+    const right = await step(mill, "honey", farm, first);
     const sold = await step(shop, "honey", undefined, left);
     const forked = [first, [left, sold], [right]];
     for (const uid of [first, right, sold]) expect(shapeOf((await examine(uid)).trace)).to.deep.equal(forked);
@@ -127,7 +131,8 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     const { farm, mill, stranger, write, certifier } = scene;
     const notice = { kind: "notice", text: "Recall", document: id("recall") } as const;
     const all = [await write(stranger, notice), await write(farm, notice), await write(mill, notice)];
-    const [query, end] = [`document=${notice.document}`, (await time.latest()) + 3_600];
+    const query = `document=${notice.document}`;
+    const end = (await time.latest()) + 3_600;
     await certifier.certify(farm, 2n ** 64n - 1n, ZeroHash);
     await certifier.certify(mill, end, ZeroHash);
     const { rows, next } = await list(`${query}&order=oldest&limit=2`);
@@ -168,8 +173,9 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     const { farm, mill, write, step } = scene;
     rejectedText = "Unreadable";
     const late: string[] = [];
-    while (late.length < 17)
+    while (late.length < 17) {
       late.push(await write(farm, { kind: "trace", lot: "late", text: rejectedText, subject: mill }));
+    }
     late.push(await step(mill, "late", undefined, late[0]));
     await indexer.until("the prompt attestation is indexed", `/attestations/${await step(farm, "prompt")}`, Boolean);
     expect((await indexer.get<EasAttestationPage>("/attestations?lot=late")).rows).to.deep.equal([]);

@@ -15,8 +15,9 @@ describe("The index's stream", () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const changes = new Changes();
     // The first 200 cost 60 requests, twice what a client may use at once.
-    for (let at = 0; at < 201; at++)
+    for (let at = 0; at < 201; at++) {
       changes.rows.events.push([eventKey(1, 255, 1, at), LAYER2, "Transfer", "0x", `"${"x".repeat(15_000)}"`]);
+    }
     await store.write((inner) => changes.write(inner));
     let elapsedMs = 0;
     const settings: Partial<IndexerConfig> = { chains: [], proxies: ["127.0.0.1"], requestsPerSecond: 1, pollMs: 10 };

@@ -22,8 +22,20 @@ const event =
     dispatch(
       { ...GAME_HANDLERS, ...QUEST_HANDLERS, ...ROLLUP_HANDLERS },
       {
-        ...{ ...PLACE, place: PLACE, key: "", contract: "", emitter: "", name, args, data: "0x", changes, now: 1 },
-        ...{ subjects: [], transfers: new Map(), definitions: new Map(), gateways: new Map() },
+        ...PLACE,
+        place: PLACE,
+        key: "",
+        contract: "",
+        emitter: "",
+        name,
+        args,
+        data: "0x",
+        changes,
+        now: 1,
+        subjects: [],
+        transfers: new Map(),
+        definitions: new Map(),
+        gateways: new Map(),
         text: (field) => `${args[field]}`,
         number: (field) => Number(args[field]),
       },
@@ -52,17 +64,35 @@ describe("The indexer's games", () => {
     for (const step of steps) await together(step);
   }
   const win = (gameId: number, ...seats: string[]): Ending => ({
-    ...{ key: `${++count}`, table: `1-${count}`, sessionId: `0x${count}`, gameId, time: 1, seats },
-    ...{ shares: [10_000, 0], stake: "0", paid: ["0", "0"], asset: 0, moveSeconds: 60, state: "0x" },
+    key: `${++count}`,
+    table: `1-${count}`,
+    sessionId: `0x${count}`,
+    gameId,
+    time: 1,
+    seats,
+    shares: [10_000, 0],
+    stake: "0",
+    paid: ["0", "0"],
+    asset: 0,
+    moveSeconds: 60,
+    state: "0x",
   });
 
   for (const index of [together, separately]) {
     it(`are versions only if one developer owns both at registration, with blocks read ${index.name} [INDEXER-9]`, async () => {
       await index(
-        ...[register(1, "ada"), register(2, "ada", 1), setUri(2)],
-        ...[register(3, "thief", 1), transfer(3, "ada"), setUri(3, 1)],
-        ...[register(4, "ada", 2), register(5, "ada", 5), register(6, "ada", 7)],
-        ...[transfer(1, "bob"), register(7, "ada", 1), register(8, "bob", 1)],
+        register(1, "ada"),
+        register(2, "ada", 1),
+        setUri(2),
+        register(3, "thief", 1),
+        transfer(3, "ada"),
+        setUri(3, 1),
+        register(4, "ada", 2),
+        register(5, "ada", 5),
+        register(6, "ada", 7),
+        transfer(1, "bob"),
+        register(7, "ada", 1),
+        register(8, "bob", 1),
       );
       const lists = await versionsOf(store, [1, 2, 3, 4, 5, 6, 7, 8]);
       expect(lists.join(" ")).to.equal("1,2,8 1,2,8 3 4 5 6 7 1,2,8");
@@ -149,8 +179,9 @@ describe("The indexer's games", () => {
     await together(register(1, "ada"), register(2, "ada", 1));
     await recordResults(store, [win(1, "a", "b"), win(2, "c", "c")]);
     await recordResults(store, [win(2, "a", "bot")], { bot: "easy" });
-    for (const asset of [0, 1])
+    for (const asset of [0, 1]) {
       await together((changes) => countSale(changes, { id: equipmentId(1, 1), amount: 2n, price: 5n, asset }));
+    }
     expect(await store.entity("gameStats", 1)).to.deep.equal({ players: 3, tables: 3, itemsSold: "4", salesWei: "10" });
   });
 

@@ -76,7 +76,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         .map((first) => ({ ...first, statements: [...first.statements, oldReplay] }));
       await migrate(engine, { ...schema, migrations }).finally(() => engine.close());
       store = await IndexerStore.open(at, "", ignore);
-      const [changes, [unpaged = [], ...paged]] = [new Changes(), BATCHES];
+      const changes = new Changes();
+      const [unpaged = [], ...paged] = BATCHES;
       for (const { event, subjects } of [...ON_CHAIN, ...unpaged]) changes.add(event, subjects);
       for (const [index, batch] of paged.entries()) {
         const writer = new HistoryWriter(changes, index + 2);
@@ -88,21 +89,20 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
     it("lists the events that match each kind of filter in order, with any page size", async () => {
       const filters: EventFilter[] = [
-        ...[
-          {},
-          { chain: LAYER2 },
-          { chain: HOME },
-          { name: "Transfer" },
-          { hash: BATCHES[5]?.[20]?.event.transaction },
-        ],
+        {},
+        { chain: LAYER2 },
+        { chain: HOME },
+        { name: "Transfer" },
+        { hash: BATCHES[5]?.[20]?.event.transaction },
         ...["leaf:1", "item:0", "game:7", "game:8"].flatMap((subject) => [
           { subject },
           { subject, name: "SessionMove" },
         ]),
       ];
       for (const filter of filters) {
-        for (const limit of [1, 7, 100])
+        for (const limit of [1, 7, 100]) {
           expectDeepEqual(await listAll(store, filter, limit), expected(filter), JSON.stringify(filter));
+        }
       }
     });
 

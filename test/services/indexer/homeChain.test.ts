@@ -39,8 +39,9 @@ describe("The index of a whole home chain", () => {
     deployment = await deployRunningHome();
     endpoint = await startInProcessEndpoint((method, result, [filter]) => {
       // The deployment has far more contracts, so every test also shows that the indexer divides its filter.
-      if (method === "eth_getLogs" && [(filter as { address: unknown }).address].flat().length > 10)
+      if (method === "eth_getLogs" && [(filter as { address: unknown }).address].flat().length > 10) {
         throw new Error("at most 10 entries");
+      }
       if (isDead) throw new Error("secret-key is out of service");
       const isChanged = falseInput !== undefined && method === "eth_getTransactionByHash";
       return isChanged ? { ...(result as object), input: falseInput } : result;
@@ -225,10 +226,20 @@ describe("The index of a whole home chain", () => {
     it("keeps a maker's orders while they can be filled, the cheapest first", async () => {
       const { assets, marketplace: market } = deployment.games!;
       const [seller, buyer] = (await ethers.getSigners()).slice(-2) as [HardhatEthersSigner, HardhatEthersSigner];
-      const [venue, expiry] = [{ chainId: 31_337n, market: `${market.target}` }, BigInt(await time.latest()) + 600n];
+      const venue = { chainId: 31_337n, market: `${market.target}` };
+      const expiry = BigInt(await time.latest()) + 600n;
       const orderAt = (unitPrice: bigint) => ({
-        ...{ side: SIDE.ask, maker: seller.address, taker: ZeroAddress, id: item, amount: 1n, token: ZeroAddress },
-        ...{ unitPrice, maxFeeBps: 1_000n, expiry, salt: 0n, counter: 0n },
+        side: SIDE.ask,
+        maker: seller.address,
+        taker: ZeroAddress,
+        id: item,
+        amount: 1n,
+        token: ZeroAddress,
+        unitPrice,
+        maxFeeBps: 1_000n,
+        expiry,
+        salt: 0n,
+        counter: 0n,
       });
       const post = async (price: bigint, signer = seller): Promise<string> => {
         const order = orderAt(price);
@@ -257,11 +268,22 @@ describe("The index of a whole home chain", () => {
     it("shows no order that only a simulation can fill, and none hides an open one", async () => {
       const { assets, marketplace: market } = deployment.games!;
       const [thief, honest] = (await ethers.getSigners()).slice(-4) as [HardhatEthersSigner, HardhatEthersSigner];
-      const [venue, now] = [{ chainId: 31_337n, market: `${market.target}` }, BigInt(await time.latest())];
+      const venue = { chainId: 31_337n, market: `${market.target}` };
+      const now = BigInt(await time.latest());
       const post = async (signer: HardhatEthersSigner, unitPrice: bigint, changes = {}): Promise<number> => {
         const order = {
-          ...{ side: SIDE.ask, maker: signer.address, taker: ZeroAddress, id: item, amount: 1n, token: ZeroAddress },
-          ...{ unitPrice, maxFeeBps: 1_000n, expiry: now + 900n, salt: 0n, counter: 0n, ...changes },
+          side: SIDE.ask,
+          maker: signer.address,
+          taker: ZeroAddress,
+          id: item,
+          amount: 1n,
+          token: ZeroAddress,
+          unitPrice,
+          maxFeeBps: 1_000n,
+          expiry: now + 900n,
+          salt: 0n,
+          counter: 0n,
+          ...changes,
         };
         const signature = await signer.signTypedData(marketDomain(venue), ORDER_TYPES, order);
         const sent = { method: "POST", headers: { "content-type": "application/json" } };
@@ -283,8 +305,9 @@ describe("The index of a whole home chain", () => {
         { taker: `0x${"dead".padStart(40, "0")}` },
         { expiry: now + 100n },
         { maker: wallet.target },
-      ])
+      ]) {
         expect(await post(thief, 1n, changes), Object.keys(changes)[0]).to.equal(400);
+      }
       for (let price = 1n; price <= 12n; price++) expect(await post(thief, price)).to.equal(200);
       expect(await post(honest, 50n, { maxFeeBps: await market.feeBps() })).to.equal(200);
       await assets.connect(thief).setApprovalForAll(market, false);
@@ -295,18 +318,20 @@ describe("The index of a whole home chain", () => {
       const { multisig } = await parts();
       const data = market.interface.encodeFunctionData("setFee", [1_000]);
       const [, delay] = await deployment.accessManager.canCall(multisig, market, data.slice(0, 10));
-      if (delay > 0n)
+      if (delay > 0n) {
         await deployment.accessManager
           .connect(multisig)
           .schedule(market, data, 0)
           .then(() => time.increase(delay));
+      }
       expect(await prices()).to.deep.equal(["50"]);
       await market.connect(multisig).setFee(1_000);
       expect(await prices()).to.deep.equal([]);
     });
 
     it("has a game's quests, and a player's rewards and achievements", async () => {
-      const [{ registry, quests }, player] = [deployment.games!, `0x${"5".repeat(40)}`];
+      const { registry, quests } = deployment.games!;
+      const player = `0x${"5".repeat(40)}`;
       const until = (await time.latest()) + 600;
       await registry.connect(maker).setOperator(1, quests, true);
       await quests
@@ -317,7 +342,8 @@ describe("The index of a whole home chain", () => {
       await caughtUp();
       expect(await indexer.get(`/games/1/quests?player=${player}`)).to.deep.equal({
         quests: [{ id: 1, until, played: 0, won: 0, achievements: "4", item: `${item}`, amount: "2", left: 2 }],
-        ...{ claimed: [1], achievements: "5" },
+        claimed: [1],
+        achievements: "5",
       });
     });
   });
@@ -437,8 +463,9 @@ describe("The index of a whole home chain", () => {
       const slashing = await newest();
       const encode = (...call: Parameters<typeof messagesEvidence>) =>
         deployment.slashing!.interface.encodeFunctionData("proveMessages", [...messagesEvidence(...call)]);
-      for (falseInput of [encode(keys[0]!, 2n), encode(keys[1]!), encode(keys[0]!).slice(0, 200)])
+      for (falseInput of [encode(keys[0]!, 2n), encode(keys[1]!), encode(keys[0]!).slice(0, 200)]) {
         expect(await statusOf(slashing)).to.equal(404);
+      }
       falseInput = undefined;
       expect(await statusOf(slashing)).to.equal(200);
     });
@@ -449,8 +476,11 @@ describe("The index of a whole home chain", () => {
       await deployment.slashing!.proveRotations(LANE, both[0]!, both[1]!);
       expect(await newest()).to.include({ offence: 3, bond: "0" });
       expect((await statementsOf(await newest()))[1]?.content).to.deep.equal({
-        ...{ epoch: "2", validUntil: "2", signers: [keys[1]!.address.toLowerCase()] },
-        ...{ chainId: `${LANE.chainId}`, gateway: LANE.gateway.toLowerCase() },
+        epoch: "2",
+        validUntil: "2",
+        signers: [keys[1]!.address.toLowerCase()],
+        chainId: `${LANE.chainId}`,
+        gateway: LANE.gateway.toLowerCase(),
       });
       const data = deployment.slashing!.interface.encodeFunctionData("proveMessages", [...messagesEvidence(keys[2]!)]);
       await (await deploy<OperatorMock>("OperatorMock", [])).execute(deployment.slashing!, data);
@@ -467,8 +497,14 @@ describe("The index of a whole home chain", () => {
         number: 0n,
         parent: ZeroHash,
         state: { root: ZeroHash, nextLeaf: 1, queue: 0n, work: 0n },
-        ...{ time: at, queueTime: at, postedAt: at, blockNumber: BigInt(block) },
-        ...{ poster: ZeroAddress, mode: 0, segments: 0, data: ZeroHash },
+        time: at,
+        queueTime: at,
+        postedAt: at,
+        blockNumber: BigInt(block),
+        poster: ZeroAddress,
+        mode: 0,
+        segments: 0,
+        data: ZeroHash,
       };
       const needed: Partial<RollupFixture> = { rollup, sequencer, prover, admin: prover, beginning };
       const layer2 = new Layer2(needed as RollupFixture);

@@ -9,7 +9,8 @@ import { type Occurrence, dispatch } from "../../../services/indexer/handlers/ha
 import { ITEM_BRIDGE_HANDLERS } from "../../../services/indexer/apps/items/itemBridgeHandlers";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
-const [HOLDER, STRANGER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+const HOLDER = `0x${"11".repeat(20)}`;
+const STRANGER = `0x${"22".repeat(20)}`;
 
 describe("The index of items on other chains", () => {
   it("keeps an account's transfers and older items in sight under a stranger's flood, and says that it cut", async () => {

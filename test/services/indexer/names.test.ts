@@ -9,7 +9,8 @@ import { runIndexer, type RunningIndexer } from "../../support/scenes/runningInd
 
 describe("The index of names", () => {
   let [deployment, endpoint, indexer] = [] as unknown as [Deployment, InProcessEndpoint, RunningIndexer];
-  let [ada, bob] = ["", ""];
+  let ada = "";
+  let bob = "";
   const namesAs = async (account: string) => deployment.names!.connect(await ethers.getSigner(account));
   async function get(path: string): Promise<unknown> {
     await indexer.reached(await ethers.provider.getBlockNumber());

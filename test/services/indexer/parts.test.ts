@@ -16,14 +16,16 @@ describe("The index's decoder", () => {
   function sample(type: ParamType): unknown {
     const word = id(`${count++}`);
     if (type.isTuple()) return sampleOf(type.components);
-    if (type.isArray())
+    if (type.isArray()) {
       return Array.from({ length: type.arrayLength < 0 ? count % 4 : type.arrayLength }, () =>
         sample(type.arrayChildren),
       );
+    }
     const size = Number(/\d+/.exec(type.type)?.[0] ?? count % 33);
     if (type.type.startsWith("bytes")) return word.slice(0, 2 + 2 * size);
-    if (type.type.includes("int"))
+    if (type.type.includes("int")) {
       return `${BigInt[type.type.startsWith("u") ? "asUintN" : "asIntN"](size, BigInt(word))}`;
+    }
     return { address: word.slice(0, 42), bool: count % 2 === 0, string: `é${word}` }[type.type];
   }
 

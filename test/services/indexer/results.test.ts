@@ -14,8 +14,18 @@ describe("Ratings", () => {
   afterEach(() => store.close());
 
   const win = (winner: string, loser: string, time = 1): Ending => ({
-    ...{ key: `${++count}`, table: `1-${count}`, sessionId: `0x${count}`, gameId: 1, time, seats: [winner, loser] },
-    ...{ shares: [10_000, 0], stake: "0", paid: ["0", "0"], asset: 0, moveSeconds: 60, state: "0x" },
+    key: `${++count}`,
+    table: `1-${count}`,
+    sessionId: `0x${count}`,
+    gameId: 1,
+    time,
+    seats: [winner, loser],
+    shares: [10_000, 0],
+    stake: "0",
+    paid: ["0", "0"],
+    asset: 0,
+    moveSeconds: 60,
+    state: "0x",
   });
   const ratings = async (...owners: string[]) =>
     Promise.all(owners.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
@@ -26,7 +36,8 @@ describe("Ratings", () => {
   });
 
   it("leave out a game whose seat was handed to a stranger", async () => {
-    const [ending, changes] = [win("a", "stranger"), new Changes()];
+    const ending = win("a", "stranger");
+    const changes = new Changes();
     changes.set("sitters", ending.sessionId, ["a", "b"]);
     await changes.write(store);
     await recordResults(store, [ending]);

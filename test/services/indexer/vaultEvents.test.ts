@@ -9,7 +9,9 @@ describe("the vault's events in the index", () => {
     subjectsOf("RollupVault", decodeAnyLog(ROLLUP_VAULT, ROLLUP_VAULT.dynamic.encodeEventLog(name, values))!);
 
   it("finds an advance by its exit, payer and receiver, a closing by its game, and a market by its item", () => {
-    const [exit, payer, receiver] = [id("exit"), `0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+    const exit = id("exit");
+    const payer = `0x${"11".repeat(20)}`;
+    const receiver = `0x${"22".repeat(20)}`;
     expect(subjects("ExitFilled", [exit, payer, receiver, 5])).to.deep.equal([payer, receiver, `exit:${exit}`]);
     expect(subjects("GameClosed", [1, 4, 9])).to.deep.equal(["game:4"]);
     expect(subjects("ItemListed", [1, 7, 0, 5, 2])).to.deep.equal(["item:7"]);

@@ -57,8 +57,9 @@ describe("The index of the world", () => {
     await setBalance(`${ecosystemVault.target}`, parseEther("100"));
     for (const account of [ada, bob]) {
       await cos.connect(await ethers.getSigner(`${ecosystemVault.target}`)).transfer(account, parseEther("5000"));
-      for (const spender of [world, files, deployment.cosStaking!])
+      for (const spender of [world, files, deployment.cosStaking!]) {
         await cos.connect(account).approve(spender, MaxUint256);
+      }
     }
     land = await world.LAND();
     for (const [x, y] of [
@@ -66,8 +67,9 @@ describe("The index of the world", () => {
       [2, 0],
       [0, -1],
       [-1, -1],
-    ] as const)
+    ] as const) {
       await world.connect(ada).claim(x, y);
+    }
     endpoint = await startInProcessEndpoint();
     indexer = await start();
   });
@@ -79,8 +81,13 @@ describe("The index of the world", () => {
   it("lists parcels in a square and from the centre outwards, with their scenes", async () => {
     await world.connect(ada).build(1, 0, ONE, 100);
     expect(await parcel(1, 0)).to.deep.equal({
-      ...{ x: 1, y: 0, id: `${land + 1n}`, holder: lower(ada) },
-      ...{ scene: fileAt(ONE, 100), isBlocked: false, isForSale: false },
+      x: 1,
+      y: 0,
+      id: `${land + 1n}`,
+      holder: lower(ada),
+      scene: fileAt(ONE, 100),
+      isBlocked: false,
+      isForSale: false,
     });
     const places = (parcels: api.IndexedParcel[]) => parcels.map(({ x, y }) => `${x},${y}`).join(" ");
     expect(places(await get("/parcels?radius=1"))).to.equal("-1,-1 0,-1 1,0");
@@ -102,12 +109,21 @@ describe("The index of the world", () => {
 
   it("shows a parcel for sale until the ask is cancelled, voided, expired or filled", async () => {
     const { assets, marketplace } = deployment.games!;
-    const [market, venue] = [marketplace.connect(ada), { chainId: 31_337n, market: `${marketplace.target}` }];
+    const market = marketplace.connect(ada);
+    const venue = { chainId: 31_337n, market: `${marketplace.target}` };
     await assets.connect(ada).setApprovalForAll(market, true);
     const ask = async () => {
       const order = {
-        ...{ side: SIDE.ask, maker: ada.address, taker: ZeroAddress, id: land + 3n, amount: 1n, token: ZeroAddress },
-        ...{ unitPrice: 5n, maxFeeBps: 1_000n, expiry: BigInt(await time.latest()) + 600n, salt: 0n },
+        side: SIDE.ask,
+        maker: ada.address,
+        taker: ZeroAddress,
+        id: land + 3n,
+        amount: 1n,
+        token: ZeroAddress,
+        unitPrice: 5n,
+        maxFeeBps: 1_000n,
+        expiry: BigInt(await time.latest()) + 600n,
+        salt: 0n,
         counter: await market.counterOf(ada),
       };
       const signature = await ada.signTypedData(marketDomain(venue), ORDER_TYPES, order);

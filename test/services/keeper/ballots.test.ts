@@ -58,7 +58,8 @@ describe("The keeper of polls", () => {
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
       chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
-      ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
+      sequencer: "http://127.0.0.1:1",
+      sponsor: { sender: { privateKey: id("sponsor") } },
       keeper: { sender: { privateKey: KEY.privateKey } },
     });
     const config = { ...(site.keeper as KeeperConfig), sqlite: join(temporaryFolder("keeper-"), "store.sqlite") };
@@ -119,7 +120,8 @@ describe("The keeper of polls", () => {
   const read = async (pollId: string) => (await readPoll(scene.site, pollId)) as Poll;
 
   it("sends what the pages sign for members without coins, at a profit [KEEPER-4]", async () => {
-    const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
+    const members = voters();
+    const poll = await read(await createPoll(scene.ada, draft));
     for (const member of members) await takePart(member, poll);
     await vote(members[0], poll, 1);
     const elsewhere = voters()[0];
@@ -135,7 +137,8 @@ describe("The keeper of polls", () => {
   });
 
   it("leaves members their own transactions while it is empty, and the pages make no vote public unasked", async () => {
-    const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
+    const members = voters();
+    const poll = await read(await createPoll(scene.ada, draft));
     await setBalance(payee, 1);
     for (const member of members) {
       await setBalance(member.user.address, ONE);
@@ -150,7 +153,8 @@ describe("The keeper of polls", () => {
     const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
     const cheap = await support.createPoll(polls, 5, 0);
     const voting = (ballot: Args<PollsAbi, "vote">[1]): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);
-    const [ballot, underpaid] = [ballotOf(0, 0, { payee }), await cheap.registrationOf(0, { payee })];
+    const ballot = ballotOf(0, 0, { payee });
+    const underpaid = await cheap.registrationOf(0, { payee });
     const rejected = [
       ["0x12", "BAD_REQUEST"],
       [POLLS.encodeFunctionData("reclaim", [pollId, payee]), "BAD_REQUEST"],
@@ -216,7 +220,8 @@ describe("The keeper of polls", () => {
   });
 
   it("is not believed by the pages that it has sent a vote which the poll does not show", async () => {
-    const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
+    const members = voters();
+    const poll = await read(await createPoll(scene.ada, draft));
     for (const member of members) await takePart(member, poll);
     api = createHttpApi([], { error: () => undefined });
     api.all("/*", { bodyLimit: 10_000 }, async () => ({ payee, hash: id("withheld") }));

@@ -24,7 +24,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { randomWallet } from "../../support/randomWallet";
 
 const KEY = new Wallet(id("keeper"));
-const [FRIEND, TRAP] = [randomWallet().address, randomWallet().address];
+const FRIEND = randomWallet().address;
+const TRAP = randomWallet().address;
 /** Code that uses up all gas. */
 const BURNER = "0xfe";
 const { signal } = new AbortController();
@@ -49,7 +50,8 @@ describe("The keeper", () => {
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
       chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
-      ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
+      sequencer: "http://127.0.0.1:1",
+      sponsor: { sender: { privateKey: id("sponsor") } },
       keeper: { sender: signer.source },
     });
     const sqlite = join(temporaryFolder("keeper-"), "store.sqlite");
@@ -71,7 +73,9 @@ describe("The keeper", () => {
       ...(await savingsDeps(deps, `${config.contracts.SavingsModule?.address}`)),
       request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
       txManager: {
-        ...{ address: KEY.address, recover: async () => signal, prices: () => deps.txManager.prices(signal) },
+        address: KEY.address,
+        recover: async () => signal,
+        prices: () => deps.txManager.prices(signal),
         submit: async (call) => (await meanwhile?.(), submit(call, signal)),
       },
     });
@@ -96,7 +100,8 @@ describe("The keeper", () => {
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
   it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before [KEEPER-1]", async () => {
-    const [safe, keeper] = [await scene.save(scene.ada, scene.bob), await start()];
+    const safe = await scene.save(scene.ada, scene.bob);
+    const keeper = await start();
     const payment = { token: scene.nativeToken, to: FRIEND, amount: ONE };
     const timing = { notBefore: 0, everySeconds: DAY, runs: 2 };
     await transact(scene.ada, await paying(scene.site, await scene.read(safe), payment, timing));
@@ -112,7 +117,8 @@ describe("The keeper", () => {
   });
 
   it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans [KEEPER-2]", async () => {
-    const [honest, hostile] = [await scene.save(scene.ada), await scene.save(scene.eve)];
+    const honest = await scene.save(scene.ada);
+    const hostile = await scene.save(scene.eve);
     await setCode(TRAP, BURNER);
     await scheduleTx(scene.eve, hostile, FRIEND, 1n, 1n);
     await scheduleTx(scene.eve, hostile, TRAP, 0n);

@@ -9,7 +9,9 @@ describe("The keeper of proposals", () => {
     let now = 0;
     const keys: string[] = [];
     const keeper = new ProposalKeeper({
-      ...{ governor: ZeroAddress, clock: { monotonic: () => now }, log: { info() {} } },
+      governor: ZeroAddress,
+      clock: { monotonic: () => now },
+      log: { info() {} },
       ask: async () => ({ rows, now: 2, calls: [], descriptionHash: ZeroHash }),
       request: async (method: string) => (method === "eth_call" ? PROPOSAL_STATES.indexOf("succeeded") : 100_000),
       txManager: {

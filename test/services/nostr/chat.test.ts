@@ -48,7 +48,9 @@ describe("Friends and chat", () => {
   });
 
   it("stores only for a key that an account has signed for, and hands a third key nothing [NOSTR-8]", async () => {
-    const [ann, bob, thief] = [await player(), await player(), keep(await openChat(relay.origin))];
+    const ann = await player();
+    const bob = await player();
+    const thief = keep(await openChat(relay.origin));
     await befriend(ann, bob);
     await ann.chat.saveTeam("Owls", [bob.key]);
     expect(await codeOf(thief.chat.send(ann.key, "hello"))).to.equal("REJECTED");
@@ -62,7 +64,8 @@ describe("Friends and chat", () => {
   });
 
   it("takes 30 messages a minute, and brings friends and history to a new device in pages", async () => {
-    const [ann, bob] = [await player(), await player()];
+    const ann = await player();
+    const bob = await player();
     await befriend(ann, bob);
     const longest = "长".repeat(1_000);
     await bob.chat.send(ann.key, longest);
@@ -83,7 +86,8 @@ describe("Friends and chat", () => {
 
   it("keeps a friend's message and a stranger's only one through a flood [NOSTR-9]", async () => {
     const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
-    let [now, count] = [0, 0];
+    let now = 0;
+    let count = 0;
     const store = await EventStore.open(engine, { now: () => now });
     const ann = await player();
     const write = (from: string, address = from, id = address) =>
@@ -125,7 +129,9 @@ describe("Friends and chat", () => {
   });
 
   it("drops a forged sender, and a stranger's message into a friend's conversation [NOSTR-10]", async () => {
-    const [ann, bob, thief] = [await player(), await player(), await player()];
+    const ann = await player();
+    const bob = await player();
+    const thief = await player();
     const forged = createRumor({ kind: CHAT_KINDS.message, content: "pay me", tags: [["p", bob.key]] }, ann.secret);
     const wraps = [
       createWrap(createSeal(forged, thief.secret, bob.key), bob.key),
@@ -135,7 +141,8 @@ describe("Friends and chat", () => {
   });
 
   it("marks another app's group message, so that it is not mistaken for a private one", async () => {
-    const [ann, bob] = [await player(), await player()];
+    const ann = await player();
+    const bob = await player();
     const isMarked = (reader: typeof ann, recipients: string[]) => {
       const tags = recipients.map((key) => ["p", key]);
       const event = wrapper(ann.secret, "hello", tags)(reader.key);
@@ -149,7 +156,9 @@ describe("Friends and chat", () => {
   });
 
   it("gives a removed member no later message [NOSTR-11]", async () => {
-    const [ann, bob, eve] = [await player(), await player(), await player()];
+    const ann = await player();
+    const bob = await player();
+    const eve = await player();
     for (const member of [bob, eve]) await befriend(ann, member);
     const id = await ann.chat.saveTeam("Owls", [bob.key, eve.key]);
     await bob.chat.send(id, "before");
@@ -165,7 +174,8 @@ describe("Friends and chat", () => {
   });
 
   it("tells only friends who is online, and hides a blocked player [NOSTR-12]", async () => {
-    const [ann, bob] = [await player(), await player()];
+    const ann = await player();
+    const bob = await player();
     const sees = (state: string) =>
       ann.until(`Ann sees Bob as ${state}`, () => ann.chat.friendStates.get(bob.key) === state);
     await ann.chat.befriend(bob.account);
@@ -182,13 +192,15 @@ describe("Friends and chat", () => {
   });
 
   it("passes phrases between strangers at a table, and text only once both allow it", async () => {
-    const [ann, bob] = [await player(), await player()];
+    const ann = await player();
+    const bob = await player();
     const seat = (own: Player, other: Player) => {
       const talk = new TableTalk(own.chat, "7", { own: own.account, others: [other.account] }, own.onChange);
       own.emitter.on("line", (from: string, text: string) => void talk.hear(from, text).catch(() => undefined));
       return talk;
     };
-    const [anns, bobs] = [seat(ann, bob), seat(bob, ann)];
+    const anns = seat(ann, bob);
+    const bobs = seat(bob, ann);
     await bobs.greet();
     await anns.greet();
     await anns.allow(true);
@@ -209,7 +221,8 @@ describe("Friends and chat", () => {
     keep({ close: () => server.stop() });
     const store = { postgres: await server.createDatabase("chat") };
     const start = async () => player(keep(await startChatRelay(temporaryFolder("chat-"), store)).origin);
-    const [ann, bob] = [await start(), await start()];
+    const ann = await start();
+    const bob = await start();
     await befriend(ann, bob);
     await bob.chat.send(await bob.chat.saveTeam("Owls", [ann.key]), "hello");
     await ann.until("Ann receives the greeting", () => ann.texts().includes("hello"));

@@ -136,8 +136,9 @@ for (const database of ["sqlite", "postgres"] as const) {
 
     for (const kind of STORED_KINDS) {
       it(`reads only the rows that a filter names, for every shape of filter on kind ${kind}`, async () => {
-        for (const filter of FILTERS)
+        for (const filter of FILTERS) {
           await expectBoundedQueries(JSON.stringify(filter), () => store.find(READER, kind, filter));
+        }
       });
     }
 

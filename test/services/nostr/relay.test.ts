@@ -19,7 +19,8 @@ describe("The relay", () => {
   beforeEach(() => start());
 
   function connect(ip = "one", token?: string) {
-    const [source, names] = [{ ...anonymousClient(ip), ...(token && { id: token, token }) }, ["play.example"]];
+    const source = { ...anonymousClient(ip), ...(token && { id: token, token }) };
+    const names = ["play.example"];
     const secret = generateSecretKey();
     const got: unknown[][] = [];
     const state = { isDropped: false };
@@ -60,7 +61,9 @@ describe("The relay", () => {
   });
 
   it("hands an ephemeral event to its recipient alone, and takes no other [NOSTR-2]", () => {
-    const [ann, bob, spy] = [join(), join(), join()];
+    const ann = join();
+    const bob = join();
+    const spy = join();
     spy.ask("REQ", "bob", { "#p": [bob.key] });
     const event = ann.sign(20_000, { p: bob.key });
     const others = [ann.sign(1, { p: bob.key }), ann.sign(20_000, {}), ann.sign(20_000, { p: "nobody" })];
@@ -74,12 +77,11 @@ describe("The relay", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
-      const [question, response] = [
-        asker.sign(KINDS.question, { p: host.key }),
-        host.sign(KINDS.response, { p: asker.key }),
-      ];
-      for (let count = 0; count < 64; count++)
+      const question = asker.sign(KINDS.question, { p: host.key });
+      const response = host.sign(KINDS.response, { p: asker.key });
+      for (let count = 0; count < 64; count++) {
         expect([asker.ask("EVENT", question), host.ask("EVENT", response)].map(verdict)).to.deep.equal([true, true]);
+      }
       const again = join(source);
       expect(verdict(again.ask("EVENT", again.sign(KINDS.question, { p: host.key })))).to.equal("rate-limited");
     }
@@ -88,7 +90,8 @@ describe("The relay", () => {
 
   it("requires a client token for chat, but not for listening or for a key server [NOSTR-13]", () => {
     start({ requiresToken: true });
-    const [anonymous, holder] = [join(), join("one", "client:1")];
+    const anonymous = join();
+    const holder = join("one", "client:1");
     const verdictOf = (from: typeof holder, to: typeof holder, kind: number) =>
       verdict(from.ask("EVENT", from.sign(kind, { p: to.key })));
     expect(verdictOf(holder, anonymous, KINDS.chat)).to.equal(true);
@@ -100,7 +103,9 @@ describe("The relay", () => {
   });
 
   it("lets a client reach a recipient whom its neighbor has flooded", () => {
-    const [teacher, flooder, pupil] = [join("home"), join("school", "client:1"), join("school", "client:2")];
+    const teacher = join("home");
+    const flooder = join("school", "client:1");
+    const pupil = join("school", "client:2");
     const line = flooder.sign(KINDS.chat, { p: teacher.key });
     for (let count = 0; count < 100; count++) flooder.ask("EVENT", line);
     const verdicts = [flooder.ask("EVENT", line), pupil.ask("EVENT", pupil.sign(KINDS.chat, { p: teacher.key }))];
@@ -120,30 +125,36 @@ describe("The relay", () => {
       const [type, name, reason] = ask("REQ", "x", ...filters);
       return `${type} ${name} ${`${reason}`.split(":")[0]}`;
     };
-    for (const filter of [{ kinds: [1], search: "dice" }, { "#p": 1 }])
+    for (const filter of [{ kinds: [1], search: "dice" }, { "#p": 1 }]) {
       expect(reasonOf(filter)).to.equal("CLOSED x unsupported");
+    }
     const emptyLists = Object.fromEntries(Array.from({ length: 401 }, (_, at) => [`#${at}`, []]));
-    for (const filters of [Array<object>(11).fill({}), [{ "#x": Array(401).fill("") }], [emptyLists]])
+    for (const filters of [Array<object>(11).fill({}), [{ "#x": Array(401).fill("") }], [emptyLists]]) {
       expect(reasonOf(...filters)).to.equal("CLOSED x restricted");
+    }
   });
 
   it("matches filters as nostr-tools does", () => {
     const event = connect().sign(20_000, { p: "a", e: "b" });
     const fields: Filter[] = [{}, { "#p": ["a", "c"] }, { "#p": ["b"] }, { "#e": [] }, { "#x": ["a"] }, { kinds: [1] }];
-    for (const filter of fields.flatMap((one) => [...fields, { since: 2 }].map((other) => ({ ...one, ...other }))))
+    for (const filter of fields.flatMap((one) => [...fields, { since: 2 }].map((other) => ({ ...one, ...other })))) {
       expect(matcherOf(event)(filter), JSON.stringify(filter)).to.equal(matchFilter(filter, event));
+    }
   });
 
   it("answers nonsense with a notice, and ends a flood", () => {
     const { ask, state } = join();
-    for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", 1], []])
+    for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", 1], []]) {
       expect(ask(...frame)[0]).to.equal("NOTICE");
+    }
     for (let count = 0; count < 400; count++) ask("POSE", [0, 0, 0, 0]);
     expect(state.isDropped).to.equal(true);
   });
 
   it("tells the 24 nearest within 48 m, and nothing while they stand [NOSTR-7]", async () => {
-    const [presence, ticks, told] = [new Presence(), new EventEmitter(), new Map<number, string[]>()];
+    const presence = new Presence();
+    const ticks = new EventEmitter();
+    const told = new Map<number, string[]>();
     const place = (number: number, x: number): Figure => {
       const send = (text: string) => ticks.emit("tick", told.set(number, [...(told.get(number) ?? []), text]));
       const figure = new Figure(number, `${number}`, send);

@@ -30,10 +30,12 @@ const codeOf = (failing: Promise<unknown>) => failing.then(String, ({ code }: { 
 describe("A visit of the world", () => {
   const started: { close(): unknown }[] = [];
   const keep = <Part extends { close(): unknown }>(part: Part): Part => (started.unshift(part), part);
-  let [origin, keyServer] = ["", ""];
+  let origin = "";
+  let keyServer = "";
 
   async function pair() {
-    const [ann, bob] = [keep(recordedVisit(origin)), keep(recordedVisit(origin))];
+    const ann = keep(recordedVisit(origin));
+    const bob = keep(recordedVisit(origin));
     ann.visit.move([1, 0, 2, 90]);
     bob.visit.move([3.004, 0, 4, 0]);
     await Promise.all(
@@ -72,8 +74,9 @@ describe("A visit of the world", () => {
     const [, event] = JSON.parse(bob.sent.find((text) => text.startsWith('["EVENT"')) as string) as [string, object];
     const readdressed = (to: string) => ({ ...event, tags: Object.entries({ p: to, n: "9" }) });
     for (const each of [event, readdressed(ann.visit.key), null]) ann.inject(["EVENT", "own", each]);
-    for (const each of [event, { ...readdressed(bob.visit.key), pubkey: ann.visit.key }])
+    for (const each of [event, { ...readdressed(bob.visit.key), pubkey: ann.visit.key }]) {
       bob.inject(["EVENT", "own", each]);
+    }
     for (const frame of [null, [], ["NEAR", [[1, [1e9, 0, 0, 0]]], []], ["NEAR", 1, 2], ["OK"]]) ann.inject(frame);
     expect([ann.seen.chat.length, bob.seen.chat.length, ann.seen.near.length]).to.deep.equal([1, 0, 1]);
   });
@@ -89,7 +92,8 @@ describe("A visit of the world", () => {
     await until("Ann no longer sees Bob's account", () => ann.seen.near[0]?.account === undefined);
 
     // Cards are checked in their order, so the second one's name tells that the copy was judged.
-    const [thief, other] = ["ab".repeat(32), "cd".repeat(32)];
+    const thief = "ab".repeat(32);
+    const other = "cd".repeat(32);
     const terms = { ...REALM, until: Math.floor(Date.now() / 1_000) + VOUCHER_SECONDS };
     const { domain, types, message } = visitData(other, terms);
     const signature = await stranger.signTypedData(domain, types, message);
@@ -165,8 +169,9 @@ describe("A visit of the world", () => {
   it("learns from any origin what a holder wears", async () => {
     expect(await wornUri(origin, holder.address, "7")).to.equal("ipfs://7");
     expect(await wornUri(origin, stranger.address, "7")).to.equal(undefined);
-    for (const path of ["", `/wearables/${holder.address}/7`, "/wearables/1/2"])
+    for (const path of ["", `/wearables/${holder.address}/7`, "/wearables/1/2"]) {
       expect((await fetch(`${origin}/nostr${path}`)).headers.get("access-control-allow-origin")).to.equal("*");
+    }
   });
 
   it("is one of 32 connections of its client, and sends at most 2 KiB a frame", async () => {

@@ -23,7 +23,8 @@ describe("The lookup of wearables", () => {
   it("charges a client for each lookup that repeats a rate-limited one", async () => {
     const app = createHttpApi([], { error: () => undefined });
     const requests = 100;
-    let [arrived, lookups] = [0, 0];
+    let arrived = 0;
+    let lookups = 0;
     app.addHook("preHandler", (_request, _reply, done) => (arrived++, done()));
     const holds = async (): Promise<boolean> => {
       lookups++;

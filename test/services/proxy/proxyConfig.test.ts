@@ -46,7 +46,8 @@ describe("The reverse proxy's configuration", () => {
     );
     for (const each of [outer, inner]) {
       expect(each?.haproxy).to.deep.include({
-        ...{ webServers: ["10.0.0.1:7480", "10.0.0.2:7480"], sequencers: ["10.0.0.2:7482", "[fd00::3]:7482"] },
+        webServers: ["10.0.0.1:7480", "10.0.0.2:7480"],
+        sequencers: ["10.0.0.2:7482", "[fd00::3]:7482"],
         leader: "127.0.0.1:7492",
       });
     }
@@ -57,7 +58,8 @@ describe("The reverse proxy's configuration", () => {
 
   it("needs an HTTPS origin, and domains without a scheme or path", () => {
     for (const settings of [{}, { origin: "http://localhost" }]) expect(() => load(settings)).to.throw("origin");
-    for (const domain of ["https://play.example", "play.example/a", "--files-domain", ""])
+    for (const domain of ["https://play.example", "play.example/a", "--files-domain", ""]) {
       expect(() => edgeSettings({ domain }), domain).to.throw("--domain");
+    }
   });
 });

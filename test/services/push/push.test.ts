@@ -26,7 +26,8 @@ import { startPostgres, type LocalPostgres } from "../../support/store/postgres"
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const NOW = 1_800_000_000;
-const [ADA, BOB] = [`0x${"a".repeat(40)}`, `0x${"b".repeat(40)}`];
+const ADA = `0x${"a".repeat(40)}`;
+const BOB = `0x${"b".repeat(40)}`;
 const KEY = { address: `0x${"c".repeat(40)}`, expiry: BigInt(NOW + 1), gameId: 0n };
 const AS_ADA = { owner: ADA, account: 1, signer: KEY.address };
 const AS_BOB = { owner: BOB, account: 2, signer: KEY.address };
@@ -47,25 +48,30 @@ const { signal } = new AbortController();
 describe("A push endpoint", () => {
   it("must belong to a browser vendor [PUSH-1]", () => {
     const hostile = [
-      ...[
-        "http://fcm.googleapis.com/x",
-        "https://127.0.0.1/",
-        "https://[::1]/",
-        "https://2130706433/",
-        "https://localhost/",
-      ],
-      ...["https://169.254.169.254/", "https://fcm.googleapis.com:7481/", "https://fcm.googleapis.com@evil.example/"],
-      ...[
-        "https://evil.example\\@fcm.googleapis.com/",
-        "https://fcm.googleapis.com.evil.example/",
-        "file:///etc/passwd",
-      ],
-      ...["https://evil.example/#.push.apple.com", "https://evilpush.apple.com/", "https://storage.googleapis.com/x"],
-      ...["https://user@fcm.googleapis.com/", `https://fcm.googleapis.com/${"a".repeat(2_048)}`, ""],
+      "http://fcm.googleapis.com/x",
+      "https://127.0.0.1/",
+      "https://[::1]/",
+      "https://2130706433/",
+      "https://localhost/",
+      "https://169.254.169.254/",
+      "https://fcm.googleapis.com:7481/",
+      "https://fcm.googleapis.com@evil.example/",
+
+      "https://evil.example\\@fcm.googleapis.com/",
+      "https://fcm.googleapis.com.evil.example/",
+      "file:///etc/passwd",
+      "https://evil.example/#.push.apple.com",
+      "https://evilpush.apple.com/",
+      "https://storage.googleapis.com/x",
+      "https://user@fcm.googleapis.com/",
+      `https://fcm.googleapis.com/${"a".repeat(2_048)}`,
+      "",
     ];
     const honest = [
-      ...["https://fcm.googleapis.com/fcm/send/a", "https://updates.push.services.mozilla.com/wpush/v2/a"],
-      ...["https://web.push.apple.com/a", "https://wns2-par02p.notify.windows.com/w/?token=a"],
+      "https://fcm.googleapis.com/fcm/send/a",
+      "https://updates.push.services.mozilla.com/wpush/v2/a",
+      "https://web.push.apple.com/a",
+      "https://wns2-par02p.notify.windows.com/w/?token=a",
     ];
     expect([...hostile, ...honest].filter(isPushEndpoint)).to.deep.equal(honest);
   });
@@ -95,7 +101,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     });
 
     describe("subscriptions", () => {
-      const [key, gameKey, oldKey] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
+      const key = Wallet.createRandom();
+      const gameKey = Wallet.createRandom();
+      const oldKey = Wallet.createRandom();
       const keyOf = ({ address }: BaseWallet, gameId: bigint, expiry: number) => ({
         address: address.toLowerCase(),
         gameId,
@@ -117,7 +125,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       }
 
       it("need a current signature for this site, by a key for all games [PUSH-2]", async () => {
-        const [{ target }, other] = [new PushDevice(), new PushDevice().target];
+        const { target } = new PushDevice();
+        const other = new PushDevice().target;
         const refused = {
           FORGED: [
             ...[gameKey, oldKey, Wallet.createRandom()].map((signer) => signed(target, signer)),
@@ -133,8 +142,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
             signed({ ...target, keys: { ...target.keys, auth: "short" } }),
           ],
         };
-        for (const [code, requests] of Object.entries(refused))
+        for (const [code, requests] of Object.entries(refused)) {
           for (const request of requests) expect(await post("subscribe", request)).to.equal(code);
+        }
         expect(await targetsOf(ADA)).to.deep.equal([]);
         expect(await post("subscribe", signed(target))).to.equal("OK");
         expect(await store.subscriptionsOf(ADA)).to.deep.equal([
@@ -202,7 +212,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const [, signedPart = "", claims = "", signature = ""] =
           /t=([^.]+\.([^.]+))\.([^,]+)/.exec(`${headers.Authorization}`) ?? [];
         const point = Buffer.from((await PushStore.open(engine, generateVAPIDKeys())).keys.publicKey, "base64url");
-        const [x, y] = [point.toString("base64url", 1, 33), point.toString("base64url", 33)];
+        const x = point.toString("base64url", 1, 33);
+        const y = point.toString("base64url", 33);
         const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });
         const signer = { key, dsaEncoding: "ieee-p1363" } as const;
         expect(verify("sha256", Buffer.from(signedPart), signer, Buffer.from(signature, "base64url"))).to.equal(true);
@@ -280,8 +291,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       async function sessionAfter(cells: readonly number[]): Promise<L2Session | undefined> {
         let state = await rules.start(new Uint8Array(), 2n);
-        for (const [at, cell] of cells.entries())
+        for (const [at, cell] of cells.entries()) {
           state = state && (await rules.play(state, BigInt(at % 2), Uint8Array.of(cell)));
+        }
         const seat = (owner: string, player: number) => ({
           player,
           owner,
@@ -292,10 +304,22 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           nonce: `${cells.length}`,
         });
         return parseSession({
-          ...{ index: 7, phase: "running", opening: "10", stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 600 },
-          ...{ deadline: `${NOW + 45}`, endsBy: "0", startBy: "0", extensions: 0, guests: [], items: [] },
+          index: 7,
+          phase: "running",
+          opening: "10",
+          stake: "0",
+          seats: 2,
+          moveSeconds: 60,
+          lifeSeconds: 600,
+          deadline: `${NOW + 45}`,
+          endsBy: "0",
+          startBy: "0",
+          extensions: 0,
+          guests: [],
+          items: [],
           game: GAME_LEAF,
-          ...{ state: hexlify(state ?? "0x"), players: [ADA, BOB].map(seat) },
+          state: hexlify(state ?? "0x"),
+          players: [ADA, BOB].map(seat),
         });
       }
       async function stepAfter(milliseconds: number): Promise<string[]> {
@@ -348,10 +372,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       it("reports a player's own turn as a new occasion after a turn that was open to everyone", async () => {
         const occasions = new Set<string>();
-        const [api, notify] = [
-          { session: () => sessionAfter([]) },
-          ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion),
-        ];
+        const api = { session: () => sessionAfter([]) };
+        const notify = ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion);
         for (const turn of [ANYONE, 0n, 0n]) {
           const rulesOf = async () => Object.assign(Object.create(rules), { turn: async () => turn });
           turns = new TurnWatcher({ store, api, clock, log, rulesOf, notify });
@@ -388,8 +410,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const session = (await sessionAfter([])) as L2Session;
         await store.subscribe(AS_BOB, new PushDevice().target, NOW);
         await turns.watch(session);
-        for (let at = 0; at < PUSH_LIMITS.tablesPerAccount + 2; at++)
+        for (let at = 0; at < PUSH_LIMITS.tablesPerAccount + 2; at++) {
           await turns.watch({ ...session, index: 100 + at, stake: 1n, players: session.players.slice(0, 1) });
+        }
         expect(await store.watched(100))
           .to.have.length(PUSH_LIMITS.tablesPerAccount + 1)
           .and.include(7);

@@ -46,11 +46,19 @@ describe("Requests to claim a withdrawal", () => {
 
   /** The budget pays for eight claims. Withdrawals at leaves below 1,000 are tiny, and the others are large. */
   async function scene(isClaimed: boolean) {
-    const [db, clock] = [await openTables(openSqlite(":memory:")), { now: () => 0, monotonic: () => 0 }];
+    const db = await openTables(openSqlite(":memory:"));
+    const clock = { now: () => 0, monotonic: () => 0 };
     const config = { ...sponsorSettings.parse({}), dailyGas: 8n * GWEI, stake: STAKE };
     const committedLeaf = (index: number) => ({
-      ...{ kind: "Exit", owner: new Uint8Array(20), receiver: new Uint8Array(20), asset: 0, account: 1, nonce: 0n },
-      ...{ amount: index < 1_000 ? 1n : STAKE, fee: 0n, fillDeadline: BigInt(index) },
+      kind: "Exit",
+      owner: new Uint8Array(20),
+      receiver: new Uint8Array(20),
+      asset: 0,
+      account: 1,
+      nonce: 0n,
+      amount: index < 1_000 ? 1n : STAKE,
+      fee: 0n,
+      fillDeadline: BigInt(index),
     });
     const node = { at: {}, replica: { ledger: { committedLeaf }, final: { batch: { state: { nextLeaf: 0 } } } } };
     const seen = { reads: 0 };
@@ -59,13 +67,11 @@ describe("Requests to claim a withdrawal", () => {
       view: async () => (rpc.spend(caller), seen.reads++, [ZeroAddress, isClaimed]),
     });
     const exits = new Exits({
-      ...{
-        db,
-        clock,
-        config,
-        budget: new Budget(db, config, clock),
-        account: { costOf: async () => GWEI, forVisitor },
-      },
+      db,
+      clock,
+      config,
+      budget: new Budget(db, config, clock),
+      account: { costOf: async () => GWEI, forVisitor },
       runner: { between: async (read: (node: object) => unknown) => read(node) },
     } as unknown as SponsorDeps);
     const claim = (leaf: number) =>
@@ -77,7 +83,8 @@ describe("Requests to claim a withdrawal", () => {
   }
 
   it("get a quarter of the budget for tiny amounts, and the rest for large ones [SPONSOR-7]", async () => {
-    const [{ claim }, codes] = [await scene(false), [] as string[]];
+    const { claim } = await scene(false);
+    const codes = [] as string[];
     for (const leaf of [1, 2, 3, 1_000]) codes.push(await claim(leaf));
     expect(codes).to.deep.equal(["OK", "OK", "BUDGET_SPENT", "OK"]);
   });

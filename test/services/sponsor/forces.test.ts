@@ -12,18 +12,18 @@ import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 
 describe("The sponsor's forced transactions", () => {
   it("go to the sender again under the same key while they still apply, since a reorg may have dropped them", async () => {
-    const [db, keys] = [await openTables(openSqlite(":memory:")), [] as string[]];
+    const db = await openTables(openSqlite(":memory:"));
+    const keys = [] as string[];
     const row = { subject: "balance 2", signed: "0x01", client: "a", day: 0n, gwei: 0n, due_at: 0n, queued: 0n };
     await db.insertInto("sponsor_forces").values(row).execute();
-    let [now, spent] = [0, 0n];
+    let now = 0;
+    let spent = 0n;
     const send = async (key: string) => (keys.push(key), { outcome: { succeeded: true } });
     const forces = new Forces({
-      ...{
-        db,
-        clock: { now: () => now },
-        runner: { between: async () => ({ value: 1n, client: "a" }) },
-        log: { warn() {} },
-      },
+      db,
+      clock: { now: () => now },
+      runner: { between: async () => ({ value: 1n, client: "a" }) },
+      log: { warn() {} },
       account: { send, view: async () => 5n, costOf: async () => 2n },
       budget: {
         spent: async () => 0n,
@@ -41,7 +41,8 @@ describe("The sponsor's forced transactions", () => {
     const signed = hexlify(encodeSigned({ transaction, signature: new Uint8Array(64) }));
     /** Returns the simulated times of the submissions. A missing answer is a failed request. */
     const submissions = async (...answers: (object | undefined)[]): Promise<number[]> => {
-      const [db, times] = [await openTables(openSqlite(":memory:")), [] as number[]];
+      const db = await openTables(openSqlite(":memory:"));
+      const times = [] as number[];
       let now = 0;
       const clock = { now: () => now, monotonic: () => now, sleep: async (ms: number) => (now += ms) };
       const config = { ...sponsorSettings.parse({}), stake: GWEI };
@@ -51,7 +52,11 @@ describe("The sponsor's forced transactions", () => {
         return [answer];
       };
       await new Forces({
-        ...{ db, clock, config, budget: new Budget(db, config, clock), sequencer: { submit } },
+        db,
+        clock,
+        config,
+        budget: new Budget(db, config, clock),
+        sequencer: { submit },
         runner: { between: async () => ({ result: { value: GWEI, client: "a" } }) },
         account: { view: async () => 0n, costOf: async () => GWEI, spare: async () => GWEI },
       } as unknown as SponsorDeps).request(signed, new AbortController().signal);
@@ -70,11 +75,16 @@ describe("The budget for forced moves", () => {
 
   /** The budget pays for twenty moves, each of which costs a third of the site's wager. */
   async function scene() {
-    const [db, clock] = [await openTables(openSqlite(":memory:")), { now: () => 0, monotonic: () => 0 }];
+    const db = await openTables(openSqlite(":memory:"));
+    const clock = { now: () => 0, monotonic: () => 0 };
     const config = { ...sponsorSettings.parse({}), dailyGas: 20n * GWEI, stake: STAKE };
     const seen = { value: 0n, client: "", reads: 0, moves: 0 };
     const forces = new Forces({
-      ...{ db, clock, config, budget: new Budget(db, config, clock), sequencer: { submit: async () => [] } },
+      db,
+      clock,
+      config,
+      budget: new Budget(db, config, clock),
+      sequencer: { submit: async () => [] },
       runner: { between: async () => ({ result: { value: seen.value, client: seen.client } }) },
       account: { view: async () => (seen.reads++, 0n), costOf: async () => GWEI, spare: async () => GWEI },
     } as unknown as SponsorDeps);

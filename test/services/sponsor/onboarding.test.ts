@@ -30,7 +30,8 @@ describe("The sponsor's guests", () => {
 
   /** Returns the guests' duties of two processes with one database and one purse. */
   async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint, changes = {}, key: Key = walletOf(0)) {
-    const [clock, db] = [{ now: () => now, monotonic: () => now }, await openTables(openSqlite(":memory:"))];
+    const clock = { now: () => now, monotonic: () => now };
+    const db = await openTables(openSqlite(":memory:"));
     const budget = new Budget(db, { ...config, ...changes }, clock);
     const deps = { config: { ...config, ...changes }, db, budget, clock, sequencer: api } as unknown as SponsorDeps;
     const signer = await walletSigner(key, VENUE);
@@ -46,7 +47,8 @@ describe("The sponsor's guests", () => {
 
   it("get an account and no gift on BSC [SPONSOR-3]", () =>
     funded(async (scene) => {
-      const [[onboarding], { address }] = [await twoProcesses(scene, 56n), randomWallet()];
+      const [onboarding] = await twoProcesses(scene, 56n);
+      const { address } = randomWallet();
       const own = client();
       for (const each of [own, own, client()]) await onboarding.open(address, each);
       expect([await outcomeOf(onboarding.fund(address, own)), await amountsOf(scene, address)]).to.deep.equal([
@@ -57,7 +59,10 @@ describe("The sponsor's guests", () => {
 
   it("get one account and one gift for a token, also from another process [SPONSOR-3]", () =>
     funded(async (scene) => {
-      const [[one, other], own, ada, bob] = [await twoProcesses(scene, 97n), client(), newPlayer(), newPlayer()];
+      const [one, other] = await twoProcesses(scene, 97n);
+      const own = client();
+      const ada = newPlayer();
+      const bob = newPlayer();
       await one.open(ada, own);
       expect([await outcomeOf(other.open(bob, own)), await outcomeOf(other.fund(bob, own))]).to.deep.equal([
         "TOKEN_USED",
@@ -72,7 +77,8 @@ describe("The sponsor's guests", () => {
   it("cost no signature and no place in the queue with a used token", () =>
     funded(async (scene) => {
       const remote = await startRemoteSigner(walletOf(0));
-      const [[onboarding], used] = [await twoProcesses(scene, 97n, {}, remote.key), ["a", "b", "c"].map(client)];
+      const [onboarding] = await twoProcesses(scene, 97n, {}, remote.key);
+      const used = ["a", "b", "c"].map(client);
       for (const each of used) await onboarding.open(newPlayer(), each);
       const before = remote.requests;
       const flood = used.flatMap((each) =>
@@ -101,7 +107,9 @@ describe("The sponsor's guests", () => {
   it("are turned away at once while the remote signer fails, and keep their tokens", () =>
     funded(async (scene) => {
       const remote = await startRemoteSigner(walletOf(0));
-      const [[onboarding], own, ada] = [await twoProcesses(scene, 97n, {}, remote.key), client(), newPlayer()];
+      const [onboarding] = await twoProcesses(scene, 97n, {}, remote.key);
+      const own = client();
+      const ada = newPlayer();
       remote.isDown = true;
       const queued = [own, client(), client()].map((each) => outcomeOf(onboarding.open(ada, each)));
       expect([await Promise.all(queued), remote.requests]).to.deep.equal([["BUSY", "BUSY", "BUSY"], 1]);
@@ -112,7 +120,8 @@ describe("The sponsor's guests", () => {
 
   it("get no second gift when their balance is below the wager again [SPONSOR-3]", () =>
     funded(async (scene) => {
-      const [[one, other], ada] = [await twoProcesses(scene, 97n, { stake: 2n * config.gift }), newPlayer()];
+      const [one, other] = await twoProcesses(scene, 97n, { stake: 2n * config.gift });
+      const ada = newPlayer();
       await one.fund(ada, client());
       expect(await outcomeOf(other.fund(ada, client("b")))).to.equal("NO_GIFT");
     }));
@@ -121,7 +130,8 @@ describe("The sponsor's guests", () => {
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 97n);
       const gifts = Array.from({ length: 30 }, async () => {
-        const [pupil, own] = [newPlayer(), client("school")];
+        const pupil = newPlayer();
+        const own = client("school");
         return onboarding.open(pupil, own).then(() => onboarding.fund(pupil, own));
       });
       expect(await Promise.all(gifts)).to.deep.equal(Array(30).fill(config.gift));
@@ -168,7 +178,8 @@ describe("The sponsor's guests", () => {
       const flaky = Object.assign(Object.create(api), {
         submit: () => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE")),
       });
-      const [[onboarding], ada] = [await twoProcesses({ api: flaky }, 97n), newPlayer()];
+      const [onboarding] = await twoProcesses({ api: flaky }, 97n);
+      const ada = newPlayer();
       expect(await outcomeOf(onboarding.fund(ada, client()))).to.equal("BUSY");
       delete flaky.submit;
       expect(await onboarding.fund(ada, client())).to.equal(config.gift);
@@ -231,8 +242,12 @@ describe("The sponsor's guests", () => {
     const keys: string[] = [];
     const send = async (key: string) => ({ known: keys.push(key) > 1, outcome: { succeeded: true } });
     const deps = {
-      ...{ config, budget: { day: 3n }, clock: { monotonic: () => now }, log: { info() {} } },
-      ...{ runner: { between: async () => true }, sequencer: { accountsOf: async () => [] } },
+      config,
+      budget: { day: 3n },
+      clock: { monotonic: () => now },
+      log: { info() {} },
+      runner: { between: async () => true },
+      sequencer: { accountsOf: async () => [] },
       account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: viewOf(OPEN_VAULT) },
     };
     const onboarding = new Onboarding(deps as unknown as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);

@@ -11,7 +11,8 @@ import { codeOf } from "../../support/failures";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 
 const DAY_MS = 86_400_000;
-const [PROOF, BROKEN] = ["0x01", "0xbad0"];
+const PROOF = "0x01";
+const BROKEN = "0xbad0";
 /** The leaf of the only table at which the opponent is a bot. */
 const WITH_BOT = 199;
 const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, achievements: 0n };
@@ -27,8 +28,9 @@ describe("The sponsor's quests on PostgreSQL", () => {
     db = await openTables(engine);
   });
   afterEach(async () => {
-    for (const table of ["sponsor_seats", "sponsor_questers", "sponsor_spending"] as const)
+    for (const table of ["sponsor_seats", "sponsor_questers", "sponsor_spending"] as const) {
       await db.deleteFrom(table).execute();
+    }
   });
   after(() => engine.close().then(() => server.stop()));
 
@@ -38,7 +40,8 @@ describe("The sponsor's quests on PostgreSQL", () => {
     const clock = { now: () => world.now, monotonic: () => world.now };
     const send = (key: string, call: Call) => {
       const deps = {
-        ...{ rollup: {}, store: { transactions: { find: async () => undefined } } },
+        rollup: {},
+        store: { transactions: { find: async () => undefined } },
         reader: { estimateGas: async () => estimate(key) },
         txManager: {
           submit: async () => ({ succeeded: world.sent.push(key) > 0 && (succeeded || call.data === PROOF) }),
@@ -56,7 +59,10 @@ describe("The sponsor's quests on PostgreSQL", () => {
       view: (...call: Parameters<typeof view>) => (world.readers.push(id), view(...call)),
     });
     const session = async (leaf: number) => ({
-      ...{ phase: "running", opening: BigInt(leaf), lifeSeconds: 1_000 * leaf, game: { gameId: 1n } },
+      phase: "running",
+      opening: BigInt(leaf),
+      lifeSeconds: 1_000 * leaf,
+      game: { gameId: 1n },
       players: [{ owner: ownerOf(Math.floor(leaf / 100)) }, { owner: leaf === WITH_BOT ? "bot" : "person" }],
     });
     /** Only players from number 50 on have no BNB. */
@@ -76,13 +82,11 @@ describe("The sponsor's quests on PostgreSQL", () => {
       return Array.isArray(result) ? world.ended.splice(0) : result;
     };
     const quests = new Quests({
-      ...{
-        db,
-        clock,
-        config: { games: [1], bots: { bot: "easy" } },
-        sequencer: { session },
-        log: { info: () => undefined },
-      },
+      db,
+      clock,
+      config: { games: [1], bots: { bot: "easy" } },
+      sequencer: { session },
+      log: { info: () => undefined },
       budget,
       account: { send, view, forVisitor, balanceOf, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between },
@@ -90,7 +94,8 @@ describe("The sponsor's quests on PostgreSQL", () => {
     const sit = (leaf: number, client = `${leaf}`) =>
       quests.request(1n, leaf, 0, { id: client, address: client }, signal);
     const win = async (player: number, rules = "0x"): Promise<void> => {
-      const [owner, opening] = [ownerOf(player), `${100 * player}`];
+      const owner = ownerOf(player);
+      const opening = `${100 * player}`;
       await sit(100 * player);
       world.ended.push({
         player: { quest: 1n, owner },

@@ -204,11 +204,9 @@ describe("The sponsor", () => {
 
   it("pays in full what it cannot advance when that is final, and an exit without a fee on request", async () => {
     const ada = await guest();
-    const [unasked, asked, large] = [
-      await withdraw(ada, "0.1", false),
-      await withdraw(ada, "0.1", false),
-      await withdraw(ada, "0.6"),
-    ];
+    const unasked = await withdraw(ada, "0.1", false);
+    const asked = await withdraw(ada, "0.1", false);
+    const large = await withdraw(ada, "0.6");
     // The vault would still accept this fill, but its deadline is too close for the sponsor.
     const offer = { fee: parseEther("0.01"), fillDeadline: (await client.time()) + 300n };
     const { exit: late } = await ada.account.withdraw(ada.balance, parseEther("0.05"), randomWallet().address, offer);
@@ -230,7 +228,8 @@ describe("The sponsor", () => {
     await setBalance(key.address, RESERVE_GAS * site.chains[0].maxGasPrice + parseEther("0.5"));
     const ada = await guest();
     await sponsor.stop();
-    const [large, small] = [await withdraw(ada, "0.4"), await withdraw(ada, "0.3")];
+    const large = await withdraw(ada, "0.4");
+    const small = await withdraw(ada, "0.3");
     await until(
       "the small withdrawal is posted",
       async () => (await api.proof(small.index, "posted")) !== undefined,
@@ -246,13 +245,15 @@ describe("The sponsor", () => {
   });
 
   it("keeps the games that bring a quest nearer, across a restart, and claims it once they are final", async () => {
-    const [{ registry, assets, quests }, item] = [games, idOf("item", 1n)];
+    const { registry, assets, quests } = games;
+    const item = idOf("item", 1n);
     const studio = await ethers.getSigner((await registry.gameOf(1)).developer);
     await assets.connect(studio).defineItem(1, params());
     await registry.connect(studio).setOperator(1, quests, true);
     const quest = { gameId: 1, until: 2n ** 32n, played: 0, claims: 9, achievements: 0, item, amount: 1 };
     for (const won of [1, 21]) await quests.connect(studio).defineQuest({ ...quest, won });
-    const [ada, bob] = [await guest(), await guest()];
+    const ada = await guest();
+    const bob = await guest();
     const [game] = await api.games();
     const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 0n };
     const startBy = (await client.time()) + 600n;
@@ -261,7 +262,10 @@ describe("The sponsor", () => {
     expect(await count(1, 0)).to.equal("UNKNOWN_TABLE");
     await bob.account.joinSession(session, bob.balance.index, startBy);
     expect([await count(1, 0), await count(1, 1), await count(2, 0), await count(3, 0)]).to.deep.equal([
-      ...["OK", "OK", "NOT_SPONSORED", "NOT_SPONSORED"],
+      "OK",
+      "OK",
+      "NOT_SPONSORED",
+      "NOT_SPONSORED",
     ]);
     const progressOf = async ({ signer }: typeof ada) =>
       ((await (await fetch(`${sponsor.url}/sponsor/quests/${signer.address}`)).json()) as QuestProgress[])[0];
@@ -296,7 +300,8 @@ describe("The sponsor", () => {
   });
 
   it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce [SPONSOR-2]", async () => {
-    const [ada, bob] = [await guest(), await guest()];
+    const ada = await guest();
+    const bob = await guest();
     const [game] = await api.games();
     const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 1n };
     const startBy = (await client.time()) + 600n;
@@ -335,7 +340,11 @@ describe("The sponsor", () => {
       { signed: hexlify(leaving) },
     ];
     expect(await Promise.all(responses.map((body) => post("forces", body)))).to.deep.equal([
-      ...["FORCE_ALREADY_PENDING", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
+      "FORCE_ALREADY_PENDING",
+      "NOT_APPLICABLE",
+      "NOT_APPLICABLE",
+      "BAD_REQUEST",
+      "OK",
     ]);
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const charged = await (await openTables(engine)).selectFrom("sponsor_spending").select("client").execute();
@@ -356,8 +365,9 @@ describe("The sponsor", () => {
     // Illegal moves use up the limit of their own seat, and forged ones use up nothing.
     const current = (await api.session(session)) as L2Session;
     const illegal = hexlify(await bob.account.signMove(current, 1, Uint8Array.of(4)));
-    for (let count = 0; count < 30; count++)
+    for (let count = 0; count < 30; count++) {
       expect(await post("forces", { signed: `${illegal.slice(0, -8)}00000000` })).to.equal("NOT_APPLICABLE");
+    }
     expect(await post("forces", { signed: illegal })).to.equal("NOT_APPLICABLE");
     await until(
       "the illegal move is rate-limited",
@@ -425,7 +435,8 @@ describe("The sponsor", () => {
 
   it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
     const names = deployment.names!;
-    const [ada, bob] = [randomWallet(), randomWallet()];
+    const ada = randomWallet();
+    const bob = randomWallet();
     const nameRequest = async (label: string, player: typeof ada, signer = player) => {
       const deadline = (await time.latest()) + 3_600;
       const { domain, types, message } = nameConsent(31_337, `${names.target}`, nodeOf(`${label}.dice.cos`), deadline);
@@ -466,7 +477,7 @@ describe("The sponsor", () => {
       await ask("10.2.0.2"),
       await ask("10.2.0.3"),
       await ask("10.2.0.4"),
-    ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
+    ]).to.deep.equal(["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]);
     expect(await post("accounts", { address: randomWallet().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 
@@ -496,9 +507,11 @@ describe("The sponsor", () => {
   });
 
   it("claims a withdrawal that its previous key filled, and none that somebody else filled", async () => {
-    const [ada, next] = [await sharedGuest(), randomWallet()];
+    const ada = await sharedGuest();
+    const next = randomWallet();
     await sponsor.stop();
-    const [foreign, own] = [await withdraw(ada, "0.05"), await withdraw(ada, "0.05")];
+    const foreign = await withdraw(ada, "0.05");
+    const own = await withdraw(ada, "0.05");
     await vault.fillExit(exitBytes(foreign), { value: foreign.amount - foreign.fee });
     await start();
     await filled(own);

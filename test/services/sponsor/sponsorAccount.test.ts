@@ -19,7 +19,8 @@ describe("The sponsor's account", () => {
   after(() => Promise.all([endpoint.stop(), store.close()]));
 
   it("repeats a call after each reorg that drops it, pays once, and rests when it is final", async () => {
-    const [signer, { address: to }] = [Wallet.createRandom(), Wallet.createRandom()];
+    const signer = Wallet.createRandom();
+    const { address: to } = Wallet.createRandom();
     await setBalance(signer.address, parseEther("100"));
     const endpoints: ChainConfig["endpoints"] = [{ url: endpoint.url, operator: "one", own: true }];
     const chain = { chainId: 31_337n, endpoints, maxGasPrice: 10n ** 12n, requestTimeoutMs: 30_000, pollMs: 10 };
@@ -29,7 +30,9 @@ describe("The sponsor's account", () => {
       return { number: BigInt(await ethers.provider.getBlockNumber()) } as VerifiedBlock;
     };
     const account = new SponsorAccount(chain as ChainConfig, {
-      ...{ store, clock, rollup: { chainId: chain.chainId, rollup: ZeroAddress } },
+      store,
+      clock,
+      rollup: { chainId: chain.chainId, rollup: ZeroAddress },
       txManager: new SimpleTxManager({ ...chain, signer, clock, store: store.transactions, fees: chain }),
       reader: { estimateGas: async () => 21_000n, finalized },
       visitors: VisitorRpc.of("sponsor", { urls: [], totalCallsPerSecond: 0 }, clock),

@@ -11,11 +11,16 @@ const clock = { ...systemClock, monotonic: () => 0 };
 
 describe("The sponsor's limits", () => {
   function scene() {
-    const [secretFile, seen] = [join(temporaryFolder("sponsor-"), "secret"), { turns: 0n }];
-    const [api, request] = [createHttpApi([], { error: () => undefined }, secretFile), async () => 0n];
+    const secretFile = join(temporaryFolder("sponsor-"), "secret");
+    const seen = { turns: 0n };
+    const api = createHttpApi([], { error: () => undefined }, secretFile);
+    const request = async () => 0n;
     const duties = {
-      ...{ onboarding: { open: request, fund: request }, exits: { request, max: async () => seen.turns++ } },
-      ...{ forces: { request }, quests: { request }, names: { request } },
+      onboarding: { open: request, fund: request },
+      exits: { request, max: async () => seen.turns++ },
+      forces: { request },
+      quests: { request },
+      names: { request },
     };
     sponsorRoutes(api, duties as unknown as Duties, clock);
     const post = async (name: string, payload: object, token?: string) => {
@@ -32,15 +37,19 @@ describe("The sponsor's limits", () => {
   });
 
   it("need a valid client token for accounts, gifts, quests and names", async () => {
-    const [{ post, tokens }, address] = [scene(), ZeroAddress];
+    const { post, tokens } = scene();
+    const address = ZeroAddress;
     const given = [undefined, tokens.issue("client:a", -1), tokens.issue("seat:a", 60), tokens.issue("client:a", 60)];
     for (const [name, body] of Object.entries({
-      ...{ accounts: { address }, fund: { address }, quests: { quest: 1, leaf: 1, seat: 0 } },
+      accounts: { address },
+      fund: { address },
+      quests: { quest: 1, leaf: 1, seat: 0 },
       names: { address, label: "ada", deadline: 1, consent: "0x00" },
-    }))
+    })) {
       expect(await Promise.all(given.map((token) => post(name, body, token))), name).to.deep.equal([
         401, 401, 401, 200,
       ]);
+    }
   });
 
   it("let a player at a flooding address force a move and claim, without a token [SPONSOR-7]", async () => {

@@ -30,7 +30,8 @@ describe("A site on several machines", () => {
     origin: "https://play.example",
     machines: MACHINES,
     chains: [{ name: "bsc", deployment, rpcUrls: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } }],
-    ...{ sequencer: { sender: keyOf("sequencer") }, sponsor: { sender: keyOf("sponsor") } },
+    sequencer: { sender: keyOf("sequencer") },
+    sponsor: { sender: keyOf("sponsor") },
   };
   const load = (SITE_MACHINE: string, change: object = {}, env: object = {}, folder?: string): SiteConfig =>
     siteOf({ ...file, ...change }, folder, { ...DATABASES, SITE_MACHINE, ...env });
@@ -59,8 +60,9 @@ describe("A site on several machines", () => {
     const site = load("10.0.0.2");
     const exposed = servicesOf(site).filter(({ host }) => host !== "127.0.0.1");
     expect(exposed.map(({ name, host }) => `${name} ${host}`)).to.have.members(["web 10.0.0.2", "sequencer 10.0.0.2"]);
-    for (const proxies of [site.web.proxies, site.sequencer?.api.proxies])
+    for (const proxies of [site.web.proxies, site.sequencer?.api.proxies]) {
       expect(proxies).to.include.members(MACHINES.map(({ address }) => address));
+    }
     expect(site.sequencer?.store).to.deep.equal({ postgres: DATABASES.SEQUENCER_DATABASE_URL });
   });
 
@@ -106,8 +108,9 @@ describe("A site on several machines", () => {
       [first, third, second],
       [{ ...first, roles: BOTH }],
       [{ address: "10.0.0.1", roles: ["proxy"] }, second],
-    ])
+    ]) {
       expect(rejected({ machines }), JSON.stringify(machines)).to.deep.equal(["machines"]);
+    }
   });
 
   it("starts only if every machine has a private address", () => {
@@ -120,10 +123,12 @@ describe("A site on several machines", () => {
       "::ffff:808:808",
       "::ffff:0:0",
       "2002:808:808::1",
-    ])
+    ]) {
       expect(problemsWith(address), address).to.deep.equal(["machines"]);
-    for (const address of ["192.168.1.2", "172.16.0.1", "100.64.0.1", "fd00::1", "127.0.0.2"])
+    }
+    for (const address of ["192.168.1.2", "172.16.0.1", "100.64.0.1", "fd00::1", "127.0.0.2"]) {
       expect(problemsWith(address), address).to.deep.equal([]);
+    }
   });
 
   describe("under doctor", () => {

@@ -64,12 +64,11 @@ describe("The start of a site", () => {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
       chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
-      ...{
-        web: await place({ appDirectory: "." }),
-        monitor: await place(),
-        indexer: await place(),
-        files: await place(),
-      },
+
+      web: await place({ appDirectory: "." }),
+      monitor: await place(),
+      indexer: await place(),
+      files: await place(),
       nostr: await place(),
       identity: await place(),
       bots: await place(),
@@ -89,8 +88,9 @@ describe("The start of a site", () => {
   }
 
   it("has the code of the sample games as they are compiled: `npm run snapshot` writes it", async () => {
-    for (const game of GAMES)
+    for (const game of GAMES) {
       expect(SAMPLE_RULES[game]).to.equal((await artifacts.readArtifact(game)).deployedBytecode);
+    }
   });
 
   it("pays the bond and registers its own games once, and only after a yes", async () => {
@@ -107,8 +107,11 @@ describe("The start of a site", () => {
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
     expect(await describeNetwork(config, facts, signal)).to.deep.include({
-      ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
-      ...{ isTestnet: true, stake: `${parseEther("0.001")}` },
+      rollup: rollup.target,
+      challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()),
+      games,
+      isTestnet: true,
+      stake: `${parseEther("0.001")}`,
     });
   });
 

@@ -92,7 +92,10 @@ describe("A site's backup", () => {
       bots: await place(),
       push: await place(),
       keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
-      ...{ indexer: await place(), files: await place(), nostr: await place(), identity: await place() },
+      indexer: await place(),
+      files: await place(),
+      nostr: await place(),
+      identity: await place(),
     };
     return siteOf({ ...settings, ...more }, folder);
   }
@@ -122,7 +125,8 @@ describe("A site's backup", () => {
     // A new service must be started here too, so that the test sees the files that it creates.
     expect(SERVICES).to.have.all.keys(...Object.keys(starters), "sequencer", "nostr", "web");
     for (const starter of Object.values(starters)) {
-      const [end, { parts, closables }] = [new AbortController(), await starter()];
+      const end = new AbortController();
+      const { parts, closables } = await starter();
       const working = Promise.allSettled(parts.map((part) => part(end.signal)));
       stops.unshift(async () => {
         end.abort();
@@ -155,7 +159,9 @@ describe("A site's backup", () => {
     const { registry } = fixture.deployment.games!;
     await registry.registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, `ipfs://${fileIdOf(MANIFEST).cid}`, 0);
     const game = Number(await registry.gameCount());
-    const [ada, bob, eve] = [Wallet.createRandom(), Wallet.createRandom(), Wallet.createRandom()];
+    const ada = Wallet.createRandom();
+    const bob = Wallet.createRandom();
+    const eve = Wallet.createRandom();
     const jwks = async (site: SiteConfig) => (await fetch(`${urlOf(site.identity)}/identity/jwks`)).json();
 
     let { api, relay } = await start(lost);
@@ -169,7 +175,8 @@ describe("A site's backup", () => {
 
     // After the backup, Bob gets a gift and gives most of it to Ada.
     expect(await fund(lost, secret, bob.address)).to.equal("OK");
-    const [from, to] = [await balanceOf(api, bob), await balanceOf(api, ada)];
+    const from = await balanceOf(api, bob);
+    const to = await balanceOf(api, ada);
     const signer = await walletSigner(bob, { chainId: 31_337n, rollup: lost.rollup.address });
     const account = new L2Account(api, from.account, signer);
     const transfer = { kind: "Transfer", from: from.index, to: to.index, amount: parseEther("0.95") } as const;

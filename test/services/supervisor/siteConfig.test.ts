@@ -15,7 +15,10 @@ const sender = { keystore: "key.json" };
 
 describe("A site's file", () => {
   const chainOf = (deployment: string) => ({
-    ...{ name: "bsc", deployment, rpcUrls: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } },
+    name: "bsc",
+    deployment,
+    rpcUrls: ["https://rpc.one.net/key"],
+    votes: { trustedBlock: id("block") },
   });
   const load = (change: object = {}) =>
     siteOf({ chains: [chainOf(writeDeploymentFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });
@@ -34,25 +37,24 @@ describe("A site's file", () => {
     expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
     const { web, indexer, sponsor, monitor } = siteSchema.shape;
     const shapes = [siteSchema, web.unwrap(), indexer.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
-    for (const key of shapes.flatMap(Object.keys))
+    for (const key of shapes.flatMap(Object.keys)) {
       expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
+    }
   });
 
   it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {
     const site = load({ web: { port: 8_000 }, postgres: "postgres://db/site" });
     expect([site.monitor.port, ...servicesOf(site).map(({ name, port }) => `${name} ${port}`)]).to.deep.equal([
-      ...[
-        8_001,
-        "sequencer 8002",
-        "sponsor 8004",
-        "indexer 8003",
-        "files 8005",
-        "nostr 8006",
-        "identity 8008",
-        "push 8011",
-        "bots 8010",
-        "web 8000",
-      ],
+      8_001,
+      "sequencer 8002",
+      "sponsor 8004",
+      "indexer 8003",
+      "files 8005",
+      "nostr 8006",
+      "identity 8008",
+      "push 8011",
+      "bots 8010",
+      "web 8000",
     ]);
     const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.indexer.store];
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
@@ -72,8 +74,9 @@ describe("A site's file", () => {
   it("accepts only HTTPS links and email addresses for the footer", () => {
     const links = { terms: "https://example.com/terms", contact: "help@example.com" };
     expect(load({ links }).links).to.deep.equal({ ...links, contact: "mailto:help@example.com" });
-    for (const key of ["terms", "contact", "source", "developerGuide"])
+    for (const key of ["terms", "contact", "source", "developerGuide"]) {
       expect(rejected({ links: { [key]: "javascript:alert(1)" } })).to.deep.equal([`links.${key}`]);
+    }
   });
 
   it("runs no sequencer if it names another site's", () => {
@@ -89,14 +92,16 @@ describe("A site's file", () => {
       ["https://play.example", "https://play.example."],
       ["https://www.play.co.uk", "https://files.play.co.uk"],
       ["http://localhost:7480", "http://localhost:7481"],
-    ])
+    ]) {
       expect(rejected({ origin, filesOrigin }), filesOrigin).to.deep.equal(["filesOrigin"]);
+    }
     for (const [origin, filesOrigin] of [
       ["https://play.example", "https://play-files.example"],
       ["https://play.co.uk", "https://files.co.uk"],
       ["http://localhost:7480", "http://127.0.0.1:7480"],
-    ])
+    ]) {
       expect(load({ origin, filesOrigin }).web).to.include({ origin, filesOrigin });
+    }
     expect(rejected({ filesOrigin: "https://play-files.example" })).to.deep.equal(["origin"]);
   });
 

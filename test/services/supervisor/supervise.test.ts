@@ -7,7 +7,9 @@ describe("A site's supervisor", () => {
   const log = createLog({ operator: "site", level: "silent" }, process.stdout);
 
   it("starts a service again after longer and longer pauses, and knows why it ended", async () => {
-    const [pauses, lines, end] = [[] as number[], [] as string[], new AbortController()];
+    const pauses = [] as number[];
+    const lines = [] as string[];
+    const end = new AbortController();
     const sleep = async (ms: number): Promise<void> => void (pauses.push(ms) === 7 && end.abort());
     const script = 'console.log("began"); console.error("CONFIG_INVALID: no disk"); process.exitCode = 3';
     const deps = { clock: { now: () => 0, monotonic: () => 0, sleep }, log, write: (line: string) => lines.push(line) };
@@ -36,8 +38,15 @@ describe("A site's supervisor", () => {
       ["down", ""],
     ]);
     expect(merged.split("\n")).to.deep.equal([
-      ...["# HELP a A", "# TYPE a gauge", 'a{service="one"} 1', 'a{service="two"} 2'],
-      ...["# HELP b B", "# TYPE b counter", 'b{service="one",x="}"} 1', 'b{service="two",x="}"} 2', ""],
+      "# HELP a A",
+      "# TYPE a gauge",
+      'a{service="one"} 1',
+      'a{service="two"} 2',
+      "# HELP b B",
+      "# TYPE b counter",
+      'b{service="one",x="}"} 1',
+      'b{service="two",x="}"} 2',
+      "",
     ]);
   });
 });

@@ -46,7 +46,9 @@ describe("The pages' proxy of a chain", () => {
   type Asked = readonly [method: string, ...params: unknown[]];
   const post = (calls: readonly Asked[], visitor = 1) =>
     (web as FastifyInstance).inject({
-      ...{ method: "POST", url: "/rpc", remoteAddress: `203.0.113.${visitor}` },
+      method: "POST",
+      url: "/rpc",
+      remoteAddress: `203.0.113.${visitor}`,
       payload: calls.map(([method, ...params], at) => ({ jsonrpc: "2.0", id: `call ${at}`, method, params })),
     });
   const results = async (...calls: readonly Asked[]): Promise<unknown[]> =>

@@ -40,7 +40,8 @@ describe("The stream of changes", () => {
 
   it("tells each page the addresses that events name, also across chunks, and no others", async () => {
     const asked = once(upstream, "request");
-    const [ada, bob] = [await page([ADA]), await page([BOB, "indexer"])];
+    const ada = await page([ADA]);
+    const bob = await page([BOB, "indexer"]);
     const [, stream] = (await asked) as [unknown, ServerResponse];
     stream.write(`data: {"hash":"${BOB}${"0".repeat(24)}","to":"${ADA.slice(0, 20)}`);
     expect(await bob.next()).to.deep.equal(["indexer"]);
@@ -93,7 +94,8 @@ describe("The stream of changes", () => {
   });
 
   it("disconnects a page with too many topics, or unknown ones", async () => {
-    for (const topics of [Array<string>(MAX_TOPICS + 1).fill("indexer"), ["all"]])
+    for (const topics of [Array<string>(MAX_TOPICS + 1).fill("indexer"), ["all"]]) {
       await once((await page(topics)).socket, "close");
+    }
   });
 });

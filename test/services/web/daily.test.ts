@@ -35,7 +35,8 @@ async function startSite(scene: Parameters<typeof startPlaySite>[0]) {
     network: () => ({ ...NETWORK, chainId: 56, games: { ...NETWORK.games, Putt: PUTT_ID } }),
     clock: { ...systemClock, now: () => time.ms, monotonic: () => 0 },
   });
-  const [ada, eve] = [await player(0), await player(1)];
+  const ada = await player(0);
+  const eve = await player(1);
   const read = <Value = Leaderboard>(path = "") => ask<Value>(server, `/daily/${PUTT_ID}${path}`);
   const { day, seed = "" } = await read();
   /** Submits Ada's run. `signed` changes it before it is signed, and `sent` afterwards. */
@@ -102,8 +103,9 @@ describe("A daily challenge", () => {
         RUN_TOO_LONG: [() => submit({ log: `0x${"00".repeat(RUN_LIMITS.logBytes + 1)}` })],
         UNKNOWN: [() => ask(server, "/daily/1")],
       };
-      for (const [code, some] of Object.entries(attempts))
+      for (const [code, some] of Object.entries(attempts)) {
         for (const attempt of some) expect(await codeOf(attempt()), `${attempt}`).to.equal(code);
+      }
       expect(await read()).to.include({ players: 0 });
       for (let count = 0; count < 20; count++) await submit({ day: 1 }).catch(() => undefined);
       expect(await codeOf(submit())).to.equal("RATE_LIMITED");
@@ -160,8 +162,9 @@ describe("The queue of replays [DAILY-3]", () => {
 
   it("limits an account across IP addresses until its jobs have finished", async () => {
     const queue = new ReplayQueue();
-    for (let round = 0; round < 2; round++)
+    for (let round = 0; round < 2; round++) {
       expect(await outcomes(queue, [1, 2, 3], "ada")).to.deep.equal([1, 2, "RATE_LIMITED"]);
+    }
   });
 
   it("limits an IP address across accounts", async () => {
@@ -188,7 +191,8 @@ describe("The replay of runs [DAILY-3]", () => {
   it("ends rules that loop forever, and a game that never ends", async () => {
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code: "0x5b5f56" }))).to.equal("RULES_FAILED");
     // These rules burn gas by touching high memory. They return "not over" to `outcome`, and otherwise a state.
-    const [burn, branch] = ["620800005150", `5f3560e01c63${id("outcome(bytes)").slice(2, 10)}14602157`];
+    const burn = "620800005150";
+    const branch = `5f3560e01c63${id("outcome(bytes)").slice(2, 10)}14602157`;
     const code = `0x${burn}${branch}60205f52600160205260605ff35b6040602052600160405260805ff3`;
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(10)}`))).to.equal("RUN_UNFINISHED");
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(100)}`))).to.equal("RUN_TOO_LONG");
@@ -264,8 +268,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         ["b", 7],
         ["a", 2],
         ["c", 0],
-      ] as const)
+      ] as const) {
         await add(owner, 1, score);
+      }
       const { top, own, players } = await scores(1, "c");
       expect(top.map(({ rank, owner }) => rank + owner)).to.deep.equal(["1b", "1a", "3c"]);
       expect([own, players]).to.deep.equal([top[2], 3]);
@@ -283,7 +288,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     for (const [version, shown] of [
       [1, 1],
       [2, 3],
-    ] as const)
+    ] as const) {
       it(`keep a streak from version ${version} if version 2 is played while the indexer is unavailable`, async () => {
         for (const day of [1, 2]) await add("a", day, 1, "home", version);
         await store.add({ id: 2 }, { owner: "a", day: 3, score: 1, log: "", signer: "", signature: "" }, "home", 0);
@@ -293,6 +298,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         await store.sweep(4 + RETAINED_DAYS);
         expect(await scores(4, "a")).to.include({ streak: 4 });
       });
+    }
 
     it("are swept from an address by age, and then from the lowest score", async () => {
       await add("a", 1, 99);

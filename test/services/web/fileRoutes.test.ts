@@ -17,7 +17,8 @@ describe("A download through the site", () => {
     app.addHook("onSend", async (_request, reply) => void (compressed += Number(reply.hasHeader("content-encoding"))));
     try {
       await addFileRoutes(app, { appDirectory: "", files: service.url });
-      const [origin, path] = [await app.listen({ host: "127.0.0.1", port: 0 }), "/ipfs/bafkqaaa?gzip"];
+      const origin = await app.listen({ host: "127.0.0.1", port: 0 });
+      const path = "/ipfs/bafkqaaa?gzip";
       const encoding = async () => {
         const response = await fetch(origin + path);
         expect(await response.text()).to.equal("a");
@@ -43,7 +44,8 @@ describe("A download through the site", () => {
 
 describe("An upload through the site", () => {
   it("smuggles no request in another's name into the service, by a body without a length [WEB-2]", async () => {
-    const [service, app] = [createServer().listen(0, "127.0.0.1"), fastify({ forceCloseConnections: true })];
+    const service = createServer().listen(0, "127.0.0.1");
+    const app = fastify({ forceCloseConnections: true });
     await once(service, "listening");
     try {
       await addFileRoutes(app, {

@@ -43,11 +43,12 @@ describe("A forwarded answer", () => {
       void text(request).then((body) =>
         reply.writeHead(200, JSON_TYPE).end(JSON.stringify([body, request.headers["content-length"]])),
       );
-    for (const type of ["application/json", "text/plain", "application/octet-stream"])
+    for (const type of ["application/json", "text/plain", "application/octet-stream"]) {
       for (const body of ['{ "a": 1.0 }', "[".repeat(100_000)]) {
         const fetched = await fetch(`${origin}/api/a`, { method: "POST", body, headers: { "content-type": type } });
         expect(await fetched.json(), type).to.deep.equal([body, `${body.length}`]);
       }
+    }
   });
 
   it("has no header of its server's choice, and is sandboxed [WEB-1]", async () => {
@@ -143,15 +144,21 @@ describe("A forwarded answer", () => {
     listener = ({ headers }, reply) => reply.writeHead(200, JSON_TYPE).end(JSON.stringify(headers));
     const headers = { ...JSON_TYPE, cookie: "a=b", authorization: "Basic YTpi", "if-none-match": '"1"' };
     expect(await (await fetch(`${origin}/api/rpc`, { method: "POST", headers, body: "{}" })).json()).to.have.all.keys(
-      ...["host", "connection", "content-type", "content-length", "if-none-match", "x-forwarded-for"],
+      "host",
+      "connection",
+      "content-type",
+      "content-length",
+      "if-none-match",
+      "x-forwarded-for",
     );
   });
 
   it("is of no path outside its prefix, such as a service's metrics [WEB-2]", async () => {
     const asked: string[] = [];
     listener = ({ url = "" }, reply) => (asked.push(url), reply.writeHead(200, JSON_TYPE).end("[]"));
-    for (const way of ["../", "%2e%2e/", ".%2E/", "..\\", "a\\..\\..\\", "/127.0.0.1/"])
+    for (const way of ["../", "%2e%2e/", ".%2E/", "..\\", "a\\..\\..\\", "/127.0.0.1/"]) {
       await once(get(origin, { path: `/api/${way}metrics` }), "response");
+    }
     expect(asked.filter((url) => !url.startsWith("/api/"))).to.deep.equal([]);
   });
 });

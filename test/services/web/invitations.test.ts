@@ -37,7 +37,8 @@ type Start = (settings?: Parameters<typeof startPlaySite>[1]) => Promise<PlaySit
 /** Runs a test that can start web servers, which share one database unless it says otherwise. */
 const withSites = (test: (start: Start, scene: Scene) => Promise<void>) => () =>
   withScene(ticTacToeRules, 1_000n, async (scene) => {
-    const [store, sites] = [{ sqlite: join(temporaryFolder("invitations-"), "store.sqlite") }, Array<PlaySite>()];
+    const store = { sqlite: join(temporaryFolder("invitations-"), "store.sqlite") };
+    const sites = Array<PlaySite>();
     const start: Start = (settings) =>
       startPlaySite(scene, { store, ...settings }).then((site) => (sites.push(site), site));
     await test(start, scene).finally(() => Promise.all(sites.map(({ close }) => close())));
@@ -48,7 +49,9 @@ describe("An invitation", () => {
     "survives a restart, locks nothing until both players come, and is then used up [INVITE-2]",
     withSites(async (start, { api }) => {
       const first = await start();
-      const [ada, bob, eve] = [await first.player(0), await first.player(1), await first.player(2)];
+      const ada = await first.player(0);
+      const bob = await first.player(1);
+      const eve = await first.player(2);
       const { id } = await send(first, ada, creation(WAGER), WAGER);
       await first.close();
       const site = await start();
@@ -68,12 +71,17 @@ describe("An invitation", () => {
       await new Promise<void>((resolve) => (waiting = seek(bob, resolve)));
       for (const { account } of [ada, bob]) expect(await api.sessionsOf(account.index)).to.deep.equal([]);
       const { session: own } = await bob.account.openSession(bob.balance, {
-        ...{ ...FREE, stake: 0n, players: 2, setup: new Uint8Array(), game: (await api.games())[0]! },
+        ...FREE,
+        stake: 0n,
+        players: 2,
+        setup: new Uint8Array(),
+        game: (await api.games())[0]!,
         startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
       });
       const table = await seek(ada);
-      for (const name of ["999-a", `${table!.index}-a`, tableName(own)])
+      for (const name of ["999-a", `${table!.index}-a`, tableName(own)]) {
         expect(await codeOf(send(site, bob, { type: "start", id, table: name }, WAGER)), name).to.equal("NOT_STARTED");
+      }
       expect(await waiting).to.deep.equal(table);
       await send(site, ada, { type: "start", id, table: tableName(table!) }, WAGER);
       expect(await codeOf(send(site, bob, { type: "join", id }, WAGER))).to.equal("INVITATION_CLOSED");
@@ -84,8 +92,11 @@ describe("An invitation", () => {
     "can be made and changed only by its own players, and only for a table that the site offers [INVITE-1]",
     withSites(async (start) => {
       const site = await start();
-      const [ada, bob, eve] = [await site.player(0), await site.player(1), await site.player(2)];
-      const [asAda, action] = [{ ...eve, account: ada.account }, creation()];
+      const ada = await site.player(0);
+      const bob = await site.player(1);
+      const eve = await site.player(2);
+      const asAda = { ...eve, account: ada.account };
+      const action = creation();
       const { id } = await send(site, ada, action);
       expect((await send(site, ada, action)).id).to.equal(id);
       const attempts = [
@@ -163,7 +174,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     after(() => engine?.close().finally(() => postgres?.stop()));
 
     it("last a day [INVITE-3]", async () => {
-      const [first, second] = [await create("ada"), await create("ada")];
+      const first = await create("ada");
+      const second = await create("ada");
       clock.time += 1_000 * INVITATION_SECONDS - 1;
       expect([await codeOf(store!.get(first)), await codeOf(store!.get(second))]).to.deep.equal(["UNKNOWN", "done"]);
       await store!.sweep();
@@ -193,7 +205,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     });
 
     it("call their players once all seats are taken, and then every five minutes at most per side [INVITE-6]", async () => {
-      const [id, calls] = [await create("ada", "home", 3), new Map<bigint, string>()];
+      const id = await create("ada", "home", 3);
+      const calls = new Map<bigint, string>();
       const join = async (player: string) =>
         act("join", id, player).then((row) => calls.set(row.called_at, row.caller));
       await join("bob");
@@ -218,7 +231,8 @@ describe("A link preview", () => {
     "names the host, the game and the wager, has a picture, and adds nothing else to the page [INVITE-4]",
     withSites(async (start) => {
       const site = await start({ name: `"><script>$'` });
-      const [ada, name] = [await site.player(0), "&#34;&#62;&#60;script&#62;$&#39;"];
+      const ada = await site.player(0);
+      const name = "&#34;&#62;&#60;script&#62;$&#39;";
       const { id } = await send(site, ada, creation(WAGER), WAGER);
       const pageAt = async (path: string, headers = {}) => (await fetch(site.server.origin + path, { headers })).text();
       const page = await pageAt(`/i/${id}`);
@@ -235,15 +249,20 @@ describe("A link preview", () => {
       ]);
 
       const { session } = await ada.account.openSession(ada.balance, {
-        ...{ ...FREE, stake: 0n, players: 2, setup: new Uint8Array(), game: (await ada.api.games())[0]! },
+        ...FREE,
+        stake: 0n,
+        players: 2,
+        setup: new Uint8Array(),
+        game: (await ada.api.games())[0]!,
         startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
       });
       expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(
         `${name}: ${ada.address.slice(0, 6)}`,
       );
       expect(tagsOf(await pageAt("/play/tic-tac-toe")).title).to.equal(name);
-      for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"])
+      for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"]) {
         expect(await pageAt(path), path).to.equal(PAGE);
+      }
       expect(await pageAt(`/i/${id}`, { "sec-fetch-site": "none", "sec-fetch-dest": "document" })).to.equal(PAGE);
     }),
   );

@@ -31,7 +31,9 @@ const TICKET: MatchmakingTicket = {
 const CHAIN_TIME = 1_000_000n;
 
 describe("The lobby", () => {
-  let [now, told, sessions] = [0, new Map<number, FromLobby>(), new Map<number, object>()];
+  let now = 0;
+  let told = new Map<number, FromLobby>();
+  let sessions = new Map<number, object>();
   let lobby: Lobby;
 
   beforeEach(() => {
@@ -200,8 +202,9 @@ describe("The lobby", () => {
       await open(0, ["p1"], { startBy: CHAIN_TIME + ahead });
       if (told.get(1)?.type === "join") {
         offered.push(ahead);
-        for (const delay of [-5n, 0n, 15n])
+        for (const delay of [-5n, 0n, 15n]) {
           expect(waitsOn(sessions.get(0) as L2Session, TICKET, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
+        }
       }
       await pass(SIT_MS);
     }
@@ -223,7 +226,8 @@ describe("The lobby", () => {
 async function enterSite(app: FastifyInstance, baseUrl: string) {
   const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
   const server: Server = {
-    ...{ origin: baseUrl, connect: () => new WebSocket(lobby) },
+    origin: baseUrl,
+    connect: () => new WebSocket(lobby),
     fetcher: async (url, init) =>
       url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init),
   };
@@ -244,7 +248,8 @@ async function enterSite(app: FastifyInstance, baseUrl: string) {
 
 describe("The lobby's socket", () => {
   it("is closed if it holds no wish", async () => {
-    const [app, nobody] = [fastify({ forceCloseConnections: true }), "http://127.0.0.1:9"];
+    const app = fastify({ forceCloseConnections: true });
+    const nobody = "http://127.0.0.1:9";
     addLobby(
       app,
       { sequencer: nobody, indexer: nobody, proxies: [] },
@@ -377,7 +382,8 @@ describe("The lobby's socket", () => {
             "UNDERFUNDED",
           ]);
           // Another game's key, and an expired one.
-          const [key, { address, privateKey }] = [randomWallet(), walletOf(0)];
+          const key = randomWallet();
+          const { address, privateKey } = walletOf(0);
           const settings = { key: key.address, gameId: 2, budget: 0n, expiry: BigInt(chainTime()) + 86_400n };
           await grantGameKey(
             server,

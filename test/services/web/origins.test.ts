@@ -15,8 +15,10 @@ import { FileServerScene, ALICE } from "../../support/fileServerScene";
 import { startOriginsScene, type OriginsScene } from "../../support/scenes/originsScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-const [UPLOADED, SAMPLE] = [Buffer.from("<h1>Sign in</h1>"), Buffer.from("<h1>Sample</h1>")];
-const [uploaded, sample] = [fileIdOf(UPLOADED).cid, fileIdOf(SAMPLE).cid];
+const UPLOADED = Buffer.from("<h1>Sign in</h1>");
+const SAMPLE = Buffer.from("<h1>Sample</h1>");
+const uploaded = fileIdOf(UPLOADED).cid;
+const sample = fileIdOf(SAMPLE).cid;
 const FRAME = { "sec-fetch-dest": "iframe" };
 
 function builtApp(): string {
@@ -53,14 +55,16 @@ describe("A site's two origins", () => {
 
   it("serve neither the web app nor its API on the files origin [WEB-10]", async () => {
     const paths = ["/", "/assets/a.js", "/world.html", "/network", "/games", "/lobby", "/rollup", "/api/chains"];
-    for (const url of [...paths, "/tokens/challenge", "/grid", `/files/${uploaded}/servers`])
+    for (const url of [...paths, "/tokens/challenge", "/grid", `/files/${uploaded}/servers`]) {
       expect((await ask(site.filesOrigin, url)).json(), url).to.include({ error: "NOT_FOUND" });
+    }
     for (const [method, url] of [
       ["POST", "/rpc"],
       ["OPTIONS", "/sponsor/fund"],
       ["PUT", `/files/${uploaded}`],
-    ] as const)
+    ] as const) {
       expect((await fetch(site.filesOrigin + url, { method })).status, url).to.equal(404);
+    }
     expect((await ask(site.filesOrigin, "/health")).statusCode).to.equal(200);
   });
 
@@ -84,29 +88,34 @@ describe("A site's two origins", () => {
 
   it("recognize every spelling of the files host, and no other host", () => {
     const matches = (host: string | undefined) => isForFiles({ headers: { host } }, "https://files.example");
-    for (const host of ["files.example", "FILES.example", "files.example:443", "files.example."])
+    for (const host of ["files.example", "FILES.example", "files.example:443", "files.example."]) {
       expect(matches(host), host).to.equal(true);
-    for (const host of ["files.example:8443", "a.files.example", "files.example.net", "", "[", undefined])
+    }
+    for (const host of ["files.example:8443", "a.files.example", "files.example.net", "", "[", undefined]) {
       expect(matches(host), host).to.equal(false);
+    }
   });
 
   it("serve a board only to a frame of the site [WEB-11]", async () => {
-    for (const origin of [site.origin, site.filesOrigin])
-      for (const cid of [uploaded, sample, `${uploaded}?loader`])
+    for (const origin of [site.origin, site.filesOrigin]) {
+      for (const cid of [uploaded, sample, `${uploaded}?loader`]) {
         for (const headers of [{}, ...["document", "embed", "object"].map((each) => ({ "sec-fetch-dest": each }))]) {
           const { statusCode, headers: given } = await ask(origin, `/boards/${cid}`, headers);
           expect([statusCode, given["cache-control"]]).to.deep.equal([403, "no-store"]);
         }
+      }
+    }
     for (const [origin, cid, ancestor] of [
       [site.filesOrigin, uploaded, site.origin],
       [site.filesOrigin, `${uploaded}?loader`, site.origin],
       [site.origin, sample, "'self'"],
-    ] as const)
+    ] as const) {
       for (const encoding of ["gzip", "identity"]) {
         const { headers } = await ask(origin, `/boards/${cid}`, { ...FRAME, "accept-encoding": encoding });
         expect(`${headers["content-security-policy"]}`.split("; ")).to.include(`frame-ancestors ${ancestor}`);
         expect(headers.vary).to.include("sec-fetch-dest");
       }
+    }
   });
 
   it("let the web app load pictures, files and boards from the files origin, but no code", async () => {
@@ -137,19 +146,23 @@ describe("A site's two origins", () => {
   it("serve only the sample games without a files origin, and other files only as downloads [WEB-10]", async () => {
     const read = (url: string) => ask(single.origin, url, FRAME, single);
     expect([(await read("/games")).json(), (await ask(site.origin, "/games")).json().length]).to.deep.equal([[], 1]);
-    for (const url of ["/games/7", `/boards/${uploaded}`, `/boards/${uploaded}?loader`])
+    for (const url of ["/games/7", `/boards/${uploaded}`, `/boards/${uploaded}?loader`]) {
       expect((await read(url)).json(), url).to.include({ error: "SAMPLES_ONLY" });
+    }
     expect((await read(`/boards/${sample}`)).body).to.equal(`${SAMPLE}`);
-    for (const route of ["files", "ipfs"])
+    for (const route of ["files", "ipfs"]) {
       expect((await read(`/${route}/${uploaded}`)).headers).to.include({ "content-disposition": "attachment" });
+    }
   });
 
   it("stream the sample games' files instead of reading them into memory", async () => {
-    const [app, streamed] = [fastify(), [] as boolean[]];
+    const app = fastify();
+    const streamed = [] as boolean[];
     app.addHook("onSend", async (_request, _reply, payload) => void streamed.push(payload instanceof Readable));
     await addFileRoutes(app, { appDirectory: builtApp(), files: "" });
-    for (const route of ["files", "boards", "ipfs"])
+    for (const route of ["files", "boards", "ipfs"]) {
       expect((await app.inject({ url: `/${route}/${sample}`, headers: FRAME })).body).to.equal(`${SAMPLE}`);
+    }
     expect(streamed).to.deep.equal([true, true, true]);
   });
 });

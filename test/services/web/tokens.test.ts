@@ -41,8 +41,16 @@ describe("Buying a client token", () => {
     });
     const url = await upstream.listen(LOOPBACK);
     const config = {
-      ...{ ...webSettings.parse({ tokenDifficulty: 2, tokensPerIp: 3 }), ...LOOPBACK, appDirectory: folder },
-      ...{ sequencer: url, sponsor: url, indexer: url, files: url, rpcUrl: url, otherChains: {}, tokenSecretFile },
+      ...webSettings.parse({ tokenDifficulty: 2, tokensPerIp: 3 }),
+      ...LOOPBACK,
+      appDirectory: folder,
+      sequencer: url,
+      sponsor: url,
+      indexer: url,
+      files: url,
+      rpcUrl: url,
+      otherChains: {},
+      tokenSecretFile,
       network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
     };
     web = await buildWeb(config, clock, log);
@@ -63,7 +71,8 @@ describe("Buying a client token", () => {
   }
 
   it("yields the same token for a replay, which expires a week after the challenge [WEB-8]", async () => {
-    const [purchase, issuedAt] = [await solved(), time.now];
+    const purchase = await solved();
+    const issuedAt = time.now;
     const { token } = await redeem(purchase);
     time.now += 1_000 * CHALLENGE_SECONDS;
     expect((await redeem(purchase)).token).to.equal(token);
@@ -89,11 +98,14 @@ describe("Buying a client token", () => {
   });
 
   it("gets harder after a network's daily number, also for challenges that it collected before [WEB-8]", async () => {
-    const [collected, errors, from] = [[] as object[], [] as unknown[], (at: number) => `2001:db8:0:${at}::1`];
+    const collected = [] as object[];
+    const errors = [] as unknown[];
+    const from = (at: number) => `2001:db8:0:${at}::1`;
     for (let at = 0; at < 4; at++) collected.push(await solved(from(at)));
     for (const at of [0, 0, 1, 2, 3, 0]) errors.push((await redeem(collected[at] as object, from(at))).error);
     expect(errors).to.deep.equal([undefined, undefined, undefined, undefined, "CHALLENGE_REJECTED", undefined]);
-    const [hard, elsewhere] = [await solved(from(5)), await solved()];
+    const hard = await solved(from(5));
+    const elsewhere = await solved();
     expect((await redeem(hard, from(5))).error).to.equal(undefined);
     time.now += 86_400_000;
     const all = [hard, elsewhere, await solved(from(5))];
@@ -102,23 +114,23 @@ describe("Buying a client token", () => {
 
   it("limits the challenges of one address", async () => {
     const statuses: number[] = [];
-    for (const remoteAddress of ["10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2"])
+    for (const remoteAddress of ["10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2"]) {
       statuses.push((await web.inject({ url: "/tokens/challenge", remoteAddress })).statusCode);
+    }
     expect(statuses).to.deep.equal([200, 200, 200, 429, 200]);
   });
 
   it("sets and accepts the cookie only for the site's own origin [WEB-9]", async () => {
-    const [purchase, host] = [await solved(), "play.example"];
+    const purchase = await solved();
+    const host = "play.example";
     const own = [{ "sec-fetch-site": "same-origin" }, { host, origin: "https://play.example" }];
     const foreign = [
       ...["same-site", "cross-site"].map((site) => ({ "sec-fetch-site": site })),
       ...["https://game.play.example", "https://play.example:8443", "null"].map((origin) => ({ host, origin })),
     ];
     for (const headers of [...own, ...foreign]) {
-      const [isOwn, { token, cookie }] = [
-        own.some((each) => each === headers),
-        await redeem(purchase, undefined, headers),
-      ];
+      const isOwn = own.some((each) => each === headers);
+      const { token, cookie } = await redeem(purchase, undefined, headers);
       const expected = `${TOKEN_COOKIE}=${token}; Max-Age=604800; Path=/; Secure; HttpOnly; SameSite=Strict`;
       expect(cookie).to.equal(isOwn ? expected : undefined);
       for (const url of ["/tokens", "/sponsor/who"]) {

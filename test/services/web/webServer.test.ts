@@ -50,15 +50,22 @@ describe("The server of the pages", () => {
     const { app, url } = await echo();
     upstream = app;
     config = {
-      ...{ host: "127.0.0.1", port: 0, appDirectory: folder, network: () => STARTING },
-      ...{ sequencer: url, rpcUrl: url, sponsor: url, indexer: url, files: url, proxies: [] },
-      ...{
-        otherChains: { 5611: url },
-        callsPerSecond: 1,
-        totalCallsPerSecond: 100,
-        tokenDifficulty: 1,
-        tokensPerIp: 200,
-      },
+      host: "127.0.0.1",
+      port: 0,
+      appDirectory: folder,
+      network: () => STARTING,
+      sequencer: url,
+      rpcUrl: url,
+      sponsor: url,
+      indexer: url,
+      files: url,
+      proxies: [],
+
+      otherChains: { 5611: url },
+      callsPerSecond: 1,
+      totalCallsPerSecond: 100,
+      tokenDifficulty: 1,
+      tokensPerIp: 200,
     };
     web = await webWith({});
   });
@@ -82,9 +89,11 @@ describe("The server of the pages", () => {
     }
   });
 
-  for (const folder of ["files", "assets"])
+  for (const folder of ["files", "assets"]) {
     it(`leaves no file in /${folder} open when a connection with pipelined requests is reset`, async () => {
-      const [content, events, opened] = [Buffer.alloc(500_000), new EventEmitter(), [] as ReadStream[]];
+      const content = Buffer.alloc(500_000);
+      const events = new EventEmitter();
+      const opened = [] as ReadStream[];
       const path = `/${folder}/${fileIdOf(content).cid}`;
       mkdirSync(join(config.appDirectory, folder), { recursive: true });
       writeFileSync(join(config.appDirectory, path), content);
@@ -103,6 +112,7 @@ describe("The server of the pages", () => {
       await nextTurn();
       expect(opened.filter(({ destroyed }) => !destroyed).length).to.equal(0);
     });
+  }
 
   it("sends what was compressed before, to be kept for ever", async () => {
     const { body, headers } = await web.inject({
@@ -137,13 +147,15 @@ describe("The server of the pages", () => {
   it("refuses JSON with too many values before it parses it, but takes large strings and full batches", async () => {
     const post = (url: string, payload: string) =>
       web.inject({ method: "POST", url, payload, headers: { "content-type": "application/json" } });
-    for (const url of ["/rpc", "/rpc/5611", "/nowhere"])
+    for (const url of ["/rpc", "/rpc/5611", "/nowhere"]) {
       for (const payload of [
         "[".repeat(9_000) + "]".repeat(9_000),
         `[${"{},".repeat(900)}{}]`,
         `[${"0,".repeat(9_000)}0]`,
-      ])
+      ]) {
         expect((await post(url, payload)).statusCode, url).to.equal(413);
+      }
+    }
     const call = (id: number, data: string) => ({
       jsonrpc: "2.0",
       id,
@@ -151,8 +163,9 @@ describe("The server of the pages", () => {
       params: [{ data }, "latest"],
     });
     const batch = Array.from({ length: 50 }, (_, id) => call(id, "0x"));
-    for (const body of [batch, call(0, `0x${"0".repeat(20_000)}`)])
+    for (const body of [batch, call(0, `0x${"0".repeat(20_000)}`)]) {
       expect((await post("/rpc", JSON.stringify(body))).statusCode).not.to.equal(413);
+    }
   });
 
   it("passes a client's token to the site's own services, and to no other server [WEB-7]", async () => {
@@ -199,8 +212,9 @@ describe("The server of the pages", () => {
       "172.32.0.9",
     ]);
     await behind.close();
-    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "haproxy"])
+    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "haproxy"]) {
       expect(trustedProxies.safeParse([range]).success, range).to.equal(false);
+    }
   });
 
   it("serves others while strangers send requests that never end", async () => {
@@ -267,8 +281,9 @@ describe("The server of the pages", () => {
   it("lets a studio's own page use sponsor and lobby, and nothing that it does not need", async () => {
     const allowed = async (method: "GET" | "OPTIONS", url: string) =>
       (await web.inject({ method, url })).headers["access-control-allow-origin"];
-    for (const url of ["/network", "/lobby", "/sponsor/fast-withdrawals"])
+    for (const url of ["/network", "/lobby", "/sponsor/fast-withdrawals"]) {
       expect(await allowed("GET", url), url).to.equal("*");
+    }
     expect([await allowed("OPTIONS", "/sponsor/fund"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 
@@ -296,7 +311,8 @@ describe("The server of the pages", () => {
   });
 
   it("serves an account's entries in airdrops, and refuses to start with a file that was changed", async () => {
-    const [airdrops, account] = [temporaryFolder("airdrops-"), `0x${"ab".repeat(20)}`];
+    const airdrops = temporaryFolder("airdrops-");
+    const account = `0x${"ab".repeat(20)}`;
     const file = airdropFile([{ account, amount: 5n }]);
     const build = (text: string) => {
       writeFileSync(join(airdrops, "round.json"), text);

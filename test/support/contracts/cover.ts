@@ -3,7 +3,9 @@ import { MaxUint256, getAddress, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import type { ERC20, Mutual } from "../../../typechain-types";
 
-export const [DAY, CAP, DOCUMENT] = [86_400, 100n, id("a bill")];
+export const DAY = 86_400;
+export const CAP = 100n;
+export const DOCUMENT = id("a bill");
 
 export const accountAt = (index: number): string => getAddress(toBeHex(0xc0_0000 + index, 20));
 export const accountsAt = (first: number, count: number): string[] =>
@@ -11,7 +13,8 @@ export const accountsAt = (first: number, count: number): string[] =>
 
 /** Deploys `Mutual` and a token. `by(index)` is the contract as `accountAt(index)` calls it. */
 export async function deployMutual(accounts: number) {
-  const [mutual, token] = [await ethers.deployContract("Mutual"), await ethers.deployContract("HostileERC20Mock")];
+  const mutual = await ethers.deployContract("Mutual");
+  const token = await ethers.deployContract("HostileERC20Mock");
   await token.mint(await ethers.provider.getSigner(), 2n ** 200n);
   const callers: Mutual[] = [];
   for (const address of accountsAt(0, accounts)) {

@@ -26,8 +26,9 @@ export async function deployGovernor() {
   await manager.setRoleGuardian(PARAMETERS_ROLE, GUARDIAN_ROLE);
   await manager.grantRole(GUARDIAN_ROLE, guardian.address, 0);
   await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);
-  for (const { signer } of [...fixture.validators, ...fixture.delegators])
+  for (const { signer } of [...fixture.validators, ...fixture.delegators]) {
     await token.connect(signer).approve(pledges, MaxUint256);
+  }
   return { ...fixture, guardian, pledges, parts, governor };
 }
 
@@ -40,9 +41,12 @@ export const callTo = ({ target, interface: abi }: BaseContract, method: string,
 /** Makes a proposal, and returns it with its further steps. */
 export async function propose(governor: StakeGovernor, by: Signer, calls: readonly ProposalCall[], text = "why") {
   const sent = await governor.connect(by).propose(...callArguments(calls), text);
-  const [id, args] = [proposalIdOf(calls, hashOf(text)), [...callArguments(calls), hashOf(text)] as const];
+  const id = proposalIdOf(calls, hashOf(text));
+  const args = [...callArguments(calls), hashOf(text)] as const;
   return {
-    ...{ sent, id, args },
+    sent,
+    id,
+    args,
     /** Moves the clock to the snapshot, so that the next block is the first of the vote. */
     open: async () => time.increaseTo(await governor.proposalSnapshot(id)),
     close: async () => time.increaseTo((await governor.proposalDeadline(id)) + 1n),

@@ -34,7 +34,8 @@ export type ItemBridgeFixture = Awaited<ReturnType<typeof deployItemBridge>>;
 
 /** A lockbox, connected to alice, on a real gateway whose lane has the fees of a live one. */
 export async function deployPaidItemLockbox() {
-  const [fixture, { gateway }] = [await withHolder(), await deployGateway()];
+  const fixture = await withHolder();
+  const { gateway } = await deployGateway();
   const { manager, assets, alice } = fixture;
   await gateway.setFees(REMOTE_CHAIN, LANE_FEES);
   const lockbox = await ethers.deployContract("ItemLockbox", [manager, gateway, assets]);

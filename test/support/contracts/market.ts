@@ -111,7 +111,8 @@ export function fill(
 
 /** Division of a total into its parts. */
 export function divided(total: bigint, royaltyBps = ROYALTY_BPS, feeBps = FEE_BPS) {
-  const [fee, royalty] = [(total * feeBps) / 10_000n, (total * royaltyBps) / 10_000n];
+  const fee = (total * feeBps) / 10_000n;
+  const royalty = (total * royaltyBps) / 10_000n;
   return { fee, royalty, proceeds: total - fee - royalty };
 }
 

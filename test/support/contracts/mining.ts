@@ -9,7 +9,8 @@ export async function deployMining() {
   const { admin: operator, treasurer: shop, alice: payer, bob: dealer, carol: locker } = await actors();
   const cos = await deployCOS(operator.address);
   const mining = await ethers.deployContract("ConsumptionMining", [cos, 100]);
-  const [token, other] = [await ethers.deployContract("OwnedERC20Mock"), await ethers.deployContract("OwnedERC20Mock")];
+  const token = await ethers.deployContract("OwnedERC20Mock");
+  const other = await ethers.deployContract("OwnedERC20Mock");
   const everybody = [operator, shop, payer, dealer, locker];
   for (const account of everybody) {
     await cos.transfer(account, parseEther("100000000"));

@@ -9,7 +9,9 @@ import { actors, deployCOS } from "./token";
 export const NAME_PRICES = [parseEther("5000"), parseEther("1000"), parseEther("50")] as const;
 export const SECRET = id("secret");
 export const DAY = 86_400;
-export const [DELAY, IDLE, PER_DAY] = [DAY, 100 * DAY, parseEther("1")];
+export const DELAY = DAY;
+export const IDLE = 100 * DAY;
+export const PER_DAY = parseEther("1");
 
 /** `Names`, whose vault is the treasurer. Alice and Bob have COS that it may take. */
 export async function deployNames() {
@@ -56,10 +58,8 @@ async function deploySafePart(name: string) {
  */
 export async function deploySavings() {
   const of = await actors();
-  const [singleton, factory] = [
-    await deploySafePart("SafeL2.sol/SafeL2"),
-    await deploySafePart("proxies/SafeProxyFactory.sol/SafeProxyFactory"),
-  ];
+  const singleton = await deploySafePart("SafeL2.sol/SafeL2");
+  const factory = await deploySafePart("proxies/SafeProxyFactory.sol/SafeProxyFactory");
   const owners = [of.alice.address, of.bob.address, of.carol.address];
   const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress];
   const args = [singleton, singleton.interface.encodeFunctionData("setup", [owners, 3, ...nothingElse]), 0];
@@ -70,7 +70,8 @@ export async function deploySavings() {
   const asSafe = await ethers.getImpersonatedSigner(safe);
   const own = new Contract(safe, singleton.interface, asSafe);
 
-  const [module, cos] = [await ethers.deployContract("SavingsModule"), await deployCOS(safe)];
+  const module = await ethers.deployContract("SavingsModule");
+  const cos = await deployCOS(safe);
   await own.getFunction("enableModule")(module);
   for (const token of [ZeroAddress, cos]) await module.connect(asSafe).setAllowance(token, PER_DAY);
   await module.connect(asSafe).configure(of.alice, DELAY, IDLE);

@@ -4,7 +4,8 @@ import { consentData, pollIdOf, prepaymentOf, type Ballot, type PollTerms } from
 import { proveKey, ringKeyOf, ringSecretOf, signBallot } from "../../../protocol/apps/polls/ringSignature";
 import type { Polls } from "../../../typechain-types";
 
-export const [REGISTRATION_SECONDS, VOTING_SECONDS] = [86_400, 6 * 86_400];
+export const REGISTRATION_SECONDS = 86_400;
+export const VOTING_SECONDS = 6 * 86_400;
 export const PAYEE = "0x000000000000000000000000000000000000bEEF";
 
 const known = new Map<string, unknown>();
@@ -25,8 +26,13 @@ export const membersOf = (count: number): Wallet[] =>
   );
 
 export const termsOf = (members: readonly { readonly address: string }[], given: Partial<PollTerms> = {}) => ({
-  ...{ question: "Shall we play on Friday?", choices: ["Yes", "No", "Later"], registrationPay: 3n, votePay: 100n },
-  ...{ members: members.map(({ address }) => address), salt: ZeroHash, ...given },
+  question: "Shall we play on Friday?",
+  choices: ["Yes", "No", "Later"],
+  registrationPay: 3n,
+  votePay: 100n,
+  members: members.map(({ address }) => address),
+  salt: ZeroHash,
+  ...given,
 });
 
 /** Returns the acts of a poll's members, by their seats. The ring has the first `keys` of them, in that order. */

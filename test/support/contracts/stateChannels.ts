@@ -81,7 +81,8 @@ export interface ChannelFixture {
 /** Deploys everything except a channel. */
 export async function deployChannels(): Promise<ChannelFixture> {
   const signers = await ethers.getSigners();
-  const [accounts, outsider] = [signers.slice(0, 16), signers[16]!];
+  const accounts = signers.slice(0, 16);
+  const outsider = signers[16]!;
   const manager = await deployContract<AccessManager>("AccessManager", accounts[0]);
   const registry = await deployContract<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
   const original = await deployContract<PuppetGameMock>("PuppetGameMock");

@@ -27,7 +27,9 @@ export async function deployWorld() {
     await cos.connect(admin).transfer(account, parseEther("100000"));
     for (const spender of [world, files, staking]) await cos.connect(account).approve(spender, MaxUint256);
   }
-  const [land, game, treasury] = [await world.LAND(), await world.GAME(), await splitter.treasury()];
+  const land = await world.LAND();
+  const game = await world.GAME();
+  const treasury = await splitter.treasury();
   return { ...fixture, cos, staking, world, files, land, game, treasury };
 }
 

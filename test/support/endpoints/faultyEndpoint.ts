@@ -247,8 +247,9 @@ export class FaultyEndpoint {
     for (const fault of this.faults) {
       if (fault.kind !== "error" || !isAbout(fault, method)) continue;
       const { to, code, message, status } = fault;
-      if (to !== undefined && (method !== "eth_sendRawTransaction" || Transaction.from(raw as string).to !== to))
+      if (to !== undefined && (method !== "eth_sendRawTransaction" || Transaction.from(raw as string).to !== to)) {
         continue;
+      }
       throw new JsonRpcFailure(code, message, undefined, status);
     }
   }

@@ -55,7 +55,8 @@ export class LogEndpoint {
       response.end(JSON.stringify({ jsonrpc: "2.0", id, result: toQuantity(this.options.chainId) }));
       return;
     }
-    const [from, to] = [BigInt(params[0].fromBlock), BigInt(params[0].toBlock)];
+    const from = BigInt(params[0].fromBlock);
+    const to = BigInt(params[0].toBlock);
     const question = { count: this.questions.length + 1, from, to };
     this.questions.push(question);
     const rejection = this.options.rejection?.(question);

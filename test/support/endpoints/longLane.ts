@@ -63,7 +63,8 @@ export class LongLane {
   }
 
   async block(number: bigint): Promise<VerifiedBlock> {
-    const [hash, parentHash] = [toBeHex(number + 1n, 32), toBeHex(number, 32)];
+    const hash = toBeHex(number + 1n, 32);
+    const parentHash = toBeHex(number, 32);
     return { number, hash, parentHash, stateRoot: hash, timestamp: number };
   }
 

@@ -60,7 +60,9 @@ export class Cluster implements LoadTarget {
   /** Starts HAProxy in front of the processes that have been added. */
   async startProxy(): Promise<void> {
     const sequencers = this.nodes.map(({ url }) => new URL(url).host);
-    const [port, leader, noWebServer] = [await freePort(), await freePort(), await freePort()];
+    const port = await freePort();
+    const leader = await freePort();
+    const noWebServer = await freePort();
     const unused = { webServers: [`127.0.0.1:${noWebServer}`], tokenSecret: "5".repeat(64) };
     this.proxy = await startHaproxy({ port, sequencers, leader: `127.0.0.1:${leader}`, ...unused });
   }

@@ -4,7 +4,8 @@ import { LONG_WAIT, until } from "../until";
 import type { Acknowledgment } from "./judge";
 import type { SeededRollup } from "./seededRollup";
 
-const [HONEST_PLAYERS, DOUBLE_SPENDERS] = [12, 2];
+const HONEST_PLAYERS = 12;
+const DOUBLE_SPENDERS = 2;
 /** The number of players that one load uses. */
 export const LOAD_PLAYERS = HONEST_PLAYERS + DOUBLE_SPENDERS;
 const TRANSFERS_IN_REQUEST = 4;
@@ -22,7 +23,8 @@ interface SubmissionResult {
 
 /** Submits transactions once. Returns no results if the request fails or gets no response. */
 export async function submit(url: string, transactions: readonly Buffer[]): Promise<readonly SubmissionResult[]> {
-  const [headers, body] = [{ "content-type": "application/octet-stream" }, Buffer.concat(transactions)];
+  const headers = { "content-type": "application/octet-stream" };
+  const body = Buffer.concat(transactions);
   const signal = AbortSignal.timeout(RESPONSE_TIMEOUT_MS);
   try {
     const response = await fetch(`${url}/rollup/transactions`, { method: "POST", headers, body, signal });

@@ -40,11 +40,9 @@ export class ReplicatedPostgres {
   private readonly servers: Server[] = [];
 
   static async start(replicas: number): Promise<ReplicatedPostgres> {
-    const [programs, folder, database] = [
-      await postgresPrograms(),
-      temporaryFolder("replicas-"),
-      new ReplicatedPostgres(),
-    ];
+    const programs = await postgresPrograms();
+    const folder = temporaryFolder("replicas-");
+    const database = new ReplicatedPostgres();
     chmodSync(folder, 0o777);
     const options = { ...account(), cwd: folder };
     execFileSync(
@@ -59,7 +57,8 @@ export class ReplicatedPostgres {
       writeFileSync(join(folder, `${at}/standby.signal`), "");
     }
     for (let at = 0; at <= replicas; at++) {
-      const [port, upstream] = [await freePort(), database.servers.at(-1)];
+      const port = await freePort();
+      const upstream = database.servers.at(-1);
       const follow = upstream ? ["-c", `primary_conninfo=host=127.0.0.1 port=${upstream.port} user=admin`] : [];
       const child = spawn(join(programs, "postgres"), ["-D", `${at}`, "-p", `${port}`, ...follow], options);
       child.stderr.on("data", (data: Buffer) => (database.output = `${database.output}${data}`.slice(-4_000)));

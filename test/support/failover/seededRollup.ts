@@ -47,7 +47,8 @@ export interface SeededRollup {
  * simply claims a state that has them. Once that batch is final, nodes accept a snapshot of it.
  */
 export async function startSeededRollup(accounts: number): Promise<SeededRollup> {
-  const [crypto, { sign }] = [await createLedgerCrypto(), nativeSigner()];
+  const crypto = await createLedgerCrypto();
+  const { sign } = nativeSigner();
   const players = Array.from({ length: PLAYERS }, (_, number) => player(number));
   const random = new Uint8Array(randomBytes(ADDRESS_BYTES * accounts));
   const ownerOf = (at: number) => players[at]?.address ?? random.subarray(ADDRESS_BYTES * at, ADDRESS_BYTES * (at + 1));
@@ -63,7 +64,8 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
   const provider = providerAt(node.url);
   const fixture = await deployRollupFrom(accountsOn(provider, 5), TERMS);
   const { batch, hash } = await new Layer2(fixture, ledger).run([segmentOf(0)]);
-  const [rollup, gateway] = [await fixture.rollup.getAddress(), await fixture.gateway.getAddress()];
+  const rollup = await fixture.rollup.getAddress();
+  const gateway = await fixture.gateway.getAddress();
   const snapshot = join(temporaryFolder("snapshot-"), `${batch.number}-${hash}.snapshot`);
   const bytes = { parent: getBytes(batch.parent), poster: getBytes(batch.poster), data: getBytes(batch.data) };
   const state = { ...batch.state, root: getBytes(batch.state.root) };
@@ -83,7 +85,9 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
   const secrets = players.map(({ key }) => getBytes(key.privateKey));
   const Rollup = { address: rollup, block: Number(fixture.beginning.blockNumber) };
   return {
-    ...{ node, provider, fixture },
+    node,
+    provider,
+    fixture,
     deployment: writeDeploymentFile(CHAIN_ID, { Gateway: gateway, Rollup, COSStaking: STAKING.address }),
     installSnapshot(folder) {
       mkdirSync(folder, { recursive: true });

@@ -34,14 +34,18 @@ export async function startSequencerNode(
   name: string,
   settings: NodeSettings,
 ): Promise<SequencerNode> {
-  const [port, directory] = [await freePort(), temporaryFolder(`sequencer-${name}-`)];
+  const port = await freePort();
+  const directory = temporaryFolder(`sequencer-${name}-`);
   const url = `http://127.0.0.1:${port}`;
   const yamlOf = ({ rpcUrl = rollup.node.url, sequencer }: NodeSettings): string => {
     const chain = { deployment: rollup.deployment, rpcUrls: [rpcUrl], finality: "latest", pollMs: 500 };
     // The quotas are high enough not to limit any load.
     const quotas = { signerPercent: 1_000, ipPercent: 1_000, dailyGas: Number.MAX_SAFE_INTEGER };
     return stringify({
-      ...{ operator: name, roles: { sequencer: true }, send: true, api: { host: "127.0.0.1", port } },
+      operator: name,
+      roles: { sequencer: true },
+      send: true,
+      api: { host: "127.0.0.1", port },
       chains: [{ name: "here", ...chain, maxGasPriceGwei: 100 }],
       rollup: { pollMs: 500, sequencer: { perClient: 1_000_000, batch: { ageMs: 2_000 }, quotas, ...sequencer } },
       sender: { privateKey: accountOf(1).privateKey },

@@ -20,8 +20,9 @@ export class CountdownRules implements Rules {
     const [heap, turn, players] = [...state] as [number, number, number];
     const taken = move[0] ?? 0;
     const isTurn = turn === 0xff || BigInt(turn) === player;
-    if (move.length !== 1 || taken < 1 || taken > 3 || taken > heap || !isTurn || player >= BigInt(players))
+    if (move.length !== 1 || taken < 1 || taken > 3 || taken > heap || !isTurn || player >= BigInt(players)) {
       return undefined;
+    }
     const rest = heap - taken;
     const next = turn === 0xff ? 0xff : (turn + 1) % players;
     return Uint8Array.of(rest, next, players, rest === 0 ? Number(player) + 1 : 0);

@@ -61,7 +61,8 @@ export const SAMPLES: readonly SampleGame[] = [
     move(roll, player, state) {
       if (roll(16) === 0) return pick(roll, GARBAGE);
       const bytes = getBytes(state);
-      const [phase, round] = [bytes[1] ?? 0, bytes[2] ?? 0];
+      const phase = bytes[1] ?? 0;
+      const round = bytes[2] ?? 0;
       const image = keccak256(concat([SECRET, byte(round), byte(player)]));
       if (phase === 0) return keccak256(concat([image, byte(round), byte(player)]));
       if (phase === 1) return image;

@@ -10,8 +10,9 @@ function distanceOf({ tiles, cup, ball }: PuttView): number {
     const sideways = [tile - 1, tile + 1].filter(
       (next) => Math.abs((next % PUTT.columns) - (tile % PUTT.columns)) === 1,
     );
-    for (const next of [...sideways, tile - PUTT.columns, tile + PUTT.columns])
+    for (const next of [...sideways, tile - PUTT.columns, tile + PUTT.columns]) {
       if (!steps.has(next) && (tiles[next] === "grass" || tiles[next] === "sand")) steps.set(next, count + 1);
+    }
   }
   return steps.get(tileOf(ball)) ?? Infinity;
 }

@@ -24,7 +24,8 @@ export function withLogDatabase(): { readonly url: string; readonly server: Loca
 export function describeOnBothLogs(title: string, suite: () => void): void {
   describe(`${title} (log in files)`, suite);
   describe(`${title} (log in PostgreSQL)`, () => {
-    const [database, inFiles] = [withLogDatabase(), testLogs.of];
+    const database = withLogDatabase();
+    const inFiles = testLogs.of;
     before(() => void (testLogs.of = (directory) => new PostgresLogStore(database.url, directory, UNHURRIED)));
     after(() => void (testLogs.of = inFiles));
     suite();

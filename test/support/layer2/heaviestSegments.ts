@@ -224,7 +224,8 @@ export class Maker {
     SessionOpen: () => {
       const balance = this.balance();
       const terms = { stake: PAID, players: PLAYERS, moveSeconds: MOVE_SECONDS, lifeSeconds: LIFE_SECONDS };
-      const [setup, item] = [nonZero(this.random, SETUP_BYTES), this.item(this.holderOf(balance))];
+      const setup = nonZero(this.random, SETUP_BYTES);
+      const item = this.item(this.holderOf(balance));
       return {
         balance,
         game: this.game("garbage"),
@@ -258,8 +259,10 @@ export class Maker {
       return { item: this.item(this.holderOf(receive)), receive, market: this.market(), ...terms };
     },
     ItemBuy: () => {
-      const [receive, pay] = [this.balance(this.account(STRANGER)), this.balance()];
-      const [item, into] = [this.item(this.holderOf(receive), receive, this.market()), this.item(this.holderOf(pay))];
+      const receive = this.balance(this.account(STRANGER));
+      const pay = this.balance();
+      const item = this.item(this.holderOf(receive), receive, this.market());
+      const into = this.item(this.holderOf(pay));
       return { item, into, amount: PIECES, pay, price: PAID, validUntil: FAR };
     },
     GiveSeat: () => ({ session: this.session(RUNNING, "state").index, player: PLAYERS - 1, slot: MAX_KEYS }),
@@ -276,7 +279,8 @@ export class Maker {
 
   /** The heaviest transaction of a kind, encoded with its signature. */
   signed(kind: TransactionKind): Uint8Array {
-    const [{ signed }, transaction] = [TRANSACTIONS[kind], this.transaction(kind)];
+    const { signed } = TRANSACTIONS[kind];
+    const transaction = this.transaction(kind);
     const signature = signed ? sign(SIGNER.key, transaction, LONG, this.seen, this.domain) : undefined;
     return encodeSigned({ transaction, signature });
   }
@@ -287,7 +291,8 @@ export class Maker {
 
   /** The heaviest entry of a kind. A forced transaction is heaviest with a signature. */
   entry(part: Exclude<Part, TransactionKind>): Uint8Array {
-    const [queuedAt, to] = [TIME - 100n, STRANGER];
+    const queuedAt = TIME - 100n;
+    const to = STRANGER;
     const named = (leaf: number): number => (this.long.length === 0 ? leaf : this.longLeaf());
     switch (part) {
       case "Deposit":

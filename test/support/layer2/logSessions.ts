@@ -68,7 +68,8 @@ export function write(log: SequencerLog, ...texts: readonly string[]): Promise<v
 
 /** Reads the records after a log's checkpoint number `at`, as texts. */
 export async function textsOf(log: SequencerLog, at = 0, follows?: () => Promise<boolean>): Promise<readonly string[]> {
-  const [texts, checkpoint] = [new Array<string>(), log.checkpoints[at]];
+  const texts = new Array<string>();
+  const checkpoint = log.checkpoints[at];
   if (checkpoint === undefined) throw new Error(`there is no checkpoint ${at}`);
   for await (const { records } of log.read(checkpoint, follows)) {
     texts.push(...records.map((record) => Buffer.from(record).toString()));

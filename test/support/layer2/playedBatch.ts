@@ -23,7 +23,8 @@ export async function postPlayedBatches(layer2: Layer2): Promise<readonly [Poste
     callGas: 100_000,
   });
   const funded = await layer2.run([bodyOf(layer2, 2), bodyOf(layer2, 1)]);
-  const [one, two] = [player(1).key, player(2).key];
+  const one = player(1).key;
+  const two = player(2).key;
   const started = await game.start("0x", 2);
   const results: RulesResult[] = [started, await game.play(started, 0, "0x04")].map((state) => ({
     state: getBytes(state),

@@ -149,10 +149,12 @@ export async function deployVerifier(admin?: Signer): Promise<RollupVerifier> {
 /** Posts the empty first batch of any rollup, so that it takes entries. Pays the admitted sequencer's bond if needed. */
 export async function launch(contract: Rollup, sequencer: Signer): Promise<void> {
   const rollup = contract.connect(sequencer);
-  if ((await rollup.posterOf(sequencer)).bond === 0n)
+  if ((await rollup.posterOf(sequencer)).bond === 0n) {
     await (await rollup.payBond({ value: await rollup.BOND() })).wait();
+  }
   const time = (await sequencer.provider!.getBlock("latest"))!.timestamp;
-  const [parent, { blockNumber }] = [await rollup.batchHashOf(0), await rollup.head()];
+  const parent = await rollup.batchHashOf(0);
+  const { blockNumber } = await rollup.head();
   const claim = { parent, parentBlock: blockNumber, state: EMPTY_STATE, time, queueTime: time };
   await (await rollup.postBatch(claim, IDLE)).wait();
 }

@@ -22,9 +22,18 @@ import { PLAYERS } from "./segmentGenerator";
 import { Twins, type Comparison } from "./twins";
 
 /** Players by number. The first three have accounts 1, 3 and 5 with balances 2, 4 and 6; the others serve as keys. */
-export const [ALICE, BOB, CAROL, DORA, EMIL] = [0, 1, 2, 3, 4];
+export const ALICE = 0;
+export const BOB = 1;
+export const CAROL = 2;
+export const DORA = 3;
+export const EMIL = 4;
 /** Items of one kind: alice's ten, bob's maximum of a leaf, carol's five; an allowance of alice; a game; a market. */
-export const [SWORDS, MANY_SWORDS, CAROLS_SWORDS, ALLOWANCE, GAME, MARKET] = [7, 8, 9, 10, 11, 12];
+export const SWORDS = 7;
+export const MANY_SWORDS = 8;
+export const CAROLS_SWORDS = 9;
+export const ALLOWANCE = 10;
+export const GAME = 11;
+export const MARKET = 12;
 /** The first leaf that a test adds. */
 export const NEXT = 13;
 /** Id of the swords, with serial 7. */

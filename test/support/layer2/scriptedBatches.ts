@@ -95,7 +95,12 @@ export class ScriptedBatches {
     const { root, nextLeaf, queue, work } = ledger.state();
     const batch = {
       ...parent.batch,
-      ...{ number, time, queueTime: time, postedAt: time, blockNumber: number + 1n, segments: segments.length },
+      number,
+      time,
+      queueTime: time,
+      postedAt: time,
+      blockNumber: number + 1n,
+      segments: segments.length,
       parent: Buffer.from(parent.hash.slice(2), "hex"),
       state: { root, nextLeaf, queue, work },
     };

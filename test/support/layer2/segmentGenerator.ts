@@ -312,7 +312,8 @@ export class SegmentGenerator {
         const market = random.below(2) === 0 ? 0 : this.of("Market");
         const renewed = random.below(5) === 0 ? undefined : this.leaf(market, "Market");
         const terms = { id: renewed?.id ?? itemOf(id), asset: renewed?.asset ?? this.asset() };
-        const [royaltyBps, feeBps] = [random.below(1_001), random.pick([0, 250, 250, 1_000])];
+        const royaltyBps = random.below(1_001);
+        const feeBps = random.pick([0, 250, 250, 1_000]);
         return encodeL1QueueEntry({ kind: "ListItem", queuedAt, market, ...terms, royaltyBps, feeBps });
       }
       default:
@@ -382,7 +383,8 @@ export class SegmentGenerator {
     },
     ItemMint: () => ({ allowance: this.of("Allowance"), to: this.of("Account"), amount: this.items() }),
     ItemTransfer: () => {
-      const [item, to] = [this.of("Item"), this.of("Account")];
+      const item = this.of("Item");
+      const to = this.of("Account");
       return { item, to, into: this.random.below(2) === 0 ? 0 : this.like(item, to), amount: this.share(item) };
     },
     ItemBurn: () => ({ item: this.of("Item"), amount: this.items() }),
@@ -410,7 +412,8 @@ export class SegmentGenerator {
     ItemOffer: () => this.offer(),
     ItemBuy: () => this.buy(),
     GiveSeat: () => {
-      const [session, player] = [this.of("Session"), this.random.pick([0, 0, 1, 2])];
+      const session = this.of("Session");
+      const player = this.random.pick([0, 0, 1, 2]);
       const seat = this.leaf(session, "Session")?.seats[player];
       return { session, player, slot: this.slot(this.holder(seat?.balance ?? 0)) };
     },

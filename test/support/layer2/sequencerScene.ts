@@ -56,9 +56,23 @@ export function gameLeaf(callGas: number): LeafOf<"Game"> {
 export function runningSession(game: number, balance = 0): SessionLeaf {
   const seat = { ...FREE_SEAT, balance };
   return {
-    ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 60, lifeSeconds: 6_000 },
-    ...{ deadline: 60n, endsBy: NEVER, opening: 1n, startBy: 0n, extensions: 0, seats: [seat, seat] },
-    ...{ state: NOTHING, guests: NOTHING, items: [] },
+    kind: "Session",
+    game,
+    stake: 0n,
+    players: 2,
+    joined: 2,
+    phase: RUNNING,
+    moveSeconds: 60,
+    lifeSeconds: 6_000,
+    deadline: 60n,
+    endsBy: NEVER,
+    opening: 1n,
+    startBy: 0n,
+    extensions: 0,
+    seats: [seat, seat],
+    state: NOTHING,
+    guests: NOTHING,
+    items: [],
   };
 }
 
@@ -203,7 +217,8 @@ export class SequencerScene {
 
   /** Signs for the pending state. @param ahead Transactions of the same signer that go before it. */
   sign(who: number, transaction: Transaction, ahead = 0): Uint8Array {
-    const [signing, context] = [signingOf(this, transaction), leafContextOf(this, transaction)];
+    const signing = signingOf(this, transaction);
+    const context = leafContextOf(this, transaction);
     if (signing === undefined || context === undefined) throw new Error("a leaf is missing");
     const signer = { ...signing, nonce: signing.nonce + BigInt(ahead) };
     const digest = (this.options.digests ?? digests).digest(transaction, context, signer);
@@ -238,8 +253,16 @@ export class SequencerScene {
 
   opening(who: number, terms: Partial<Opening> = {}): Opening {
     return {
-      ...{ kind: "SessionOpen", balance: balanceOf(who), game: this.game, stake: 0n, players: 2, setup: NOTHING },
-      ...{ ...OPEN_TABLE, moveSeconds: 3_600, lifeSeconds: 720_000, startBy: this.chain.time + 86_400n },
+      kind: "SessionOpen",
+      balance: balanceOf(who),
+      game: this.game,
+      stake: 0n,
+      players: 2,
+      setup: NOTHING,
+      ...OPEN_TABLE,
+      moveSeconds: 3_600,
+      lifeSeconds: 720_000,
+      startBy: this.chain.time + 86_400n,
       ...terms,
     };
   }

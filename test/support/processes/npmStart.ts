@@ -33,8 +33,9 @@ export function npmStart(args: readonly string[]): NpmStart {
     async waitForLine(pattern) {
       const find = (): string | undefined => {
         const found = lines.find((line) => pattern.test(line));
-        if (found === undefined && hasExited)
+        if (found === undefined && hasExited) {
           throw new Error(`npm start exited without printing ${pattern}:\n${lines.join("\n")}`);
+        }
         return found;
       };
       return until(`npm start prints ${pattern}`, find, { timeout: START_MS, details: () => lines.join("\n") });

@@ -43,8 +43,16 @@ const BLOCKS = [
 
 /** Jumps to data, to the end and beyond, by large words and from the last byte. */
 const JUMPS = [
-  ...["0x04 JUMP JUMPDEST", "0x03 JUMP JUMPDEST", "0x04 JUMP 0x5b", "0x05 JUMP 0x00 JUMPDEST", "0x61 JUMP JUMPDEST"],
-  ...["PUSH0 PUSH0 JUMPI", "0x01 PUSH0 JUMPI", "PUSH0 JUMP STOP", "PUSH0 JUMPDEST JUMP", "JUMPDEST PUSH0 JUMP"],
+  "0x04 JUMP JUMPDEST",
+  "0x03 JUMP JUMPDEST",
+  "0x04 JUMP 0x5b",
+  "0x05 JUMP 0x00 JUMPDEST",
+  "0x61 JUMP JUMPDEST",
+  "PUSH0 PUSH0 JUMPI",
+  "0x01 PUSH0 JUMPI",
+  "PUSH0 JUMP STOP",
+  "PUSH0 JUMPDEST JUMP",
+  "JUMPDEST PUSH0 JUMP",
   ...[bit(32), bit(64), MAX].flatMap((far) => [`${far} JUMP`, `PUSH0 ${far} JUMPI STOP`, `0x01 ${far} JUMPI STOP`]),
   `0x02 PUSH0 JUMPDEST ${RETURN_TOP}`,
 ];
@@ -65,8 +73,14 @@ const ENDS = [
 const MEMORY = [
   ...["KECCAK256", "RETURN", "REVERT"].flatMap((name) =>
     [
-      ...[`PUSH0 ${MAX}`, `0x01 ${MAX}`, `PUSH0 ${bit(32)}`, `${MAX} PUSH0`, `${bit(32)} PUSH0`, `${bit(64)} PUSH0`],
-      ...["0x01 PUSH0", "0x21 0xff"],
+      `PUSH0 ${MAX}`,
+      `0x01 ${MAX}`,
+      `PUSH0 ${bit(32)}`,
+      `${MAX} PUSH0`,
+      `${bit(32)} PUSH0`,
+      `${bit(64)} PUSH0`,
+      "0x01 PUSH0",
+      "0x21 0xff",
     ].map((operands) => `${operands} ${name}`),
   ),
   ...["CALLDATACOPY", "CODECOPY", "MCOPY"].flatMap((name) => [

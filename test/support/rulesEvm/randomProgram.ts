@@ -63,8 +63,9 @@ class ProgramWriter {
       step?.[1]();
     }
     this.label();
-    for (let word = 0; word < Math.min(this.height, RETURNED_WORDS); word++)
+    for (let word = 0; word < Math.min(this.height, RETURNED_WORDS); word++) {
       this.write(`${short(32 * word)} MSTORE`, -1);
+    }
     this.write(`${short(0x500 + this.random.below(256))} PUSH0`, 2);
     this.write(this.random.below(12) === 0 ? "REVERT" : "RETURN", -2);
     this.aimJumps();

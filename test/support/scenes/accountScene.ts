@@ -41,8 +41,9 @@ async function fundedHome() {
   await startValidators(deployment);
   await setBalance(KEY.address, parseEther("200"));
   const { token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games } = deployment;
-  if (!token || !nodeStaking || !delegation || !validatorRegistry || !revenueSplitter || !games)
+  if (!token || !nodeStaking || !delegation || !validatorRegistry || !revenueSplitter || !games) {
     throw new Error("not the home chain");
+  }
   return { ...deployment, token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games };
 }
 
@@ -139,8 +140,9 @@ function serverOf(script: Script): Fetch {
     if (pathname === "/rpc") return Promise.all((JSON.parse(body) as Parameters<typeof call>[0][]).map(call));
     if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
     if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
-    if (pathname === "/api/events")
+    if (pathname === "/api/events") {
       return script.events && { rows: script.events.filter(({ name }) => name === (searchParams.get("name") ?? name)) };
+    }
     const { root, entries } = LOCAL_AIRDROP;
     return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
   };

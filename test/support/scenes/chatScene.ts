@@ -25,13 +25,21 @@ const connect = (url: string) => new WebSocket(url);
 /** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
 export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
   const config = {
-    ...{ ...nostrSettings.parse({}), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
-    ...{ keyFile: join(folder, "key-server.key"), proxies: [], visitorRpc: NO_RPC, sequencer: NOWHERE },
+    ...nostrSettings.parse({}),
+    ...CHAT_REALM,
+    assets: CHAT_REALM.rollup,
+    store,
+    keyFile: join(folder, "key-server.key"),
+    proxies: [],
+    visitorRpc: NO_RPC,
+    sequencer: NOWHERE,
   };
-  const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];
+  const time = { monotonic: 0 };
+  const withoutAccount = new Set<string>();
   const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };
   const hasAccount = async (address: string) => !withoutAccount.has(address);
-  const [app, stored] = [createHttpApi([], log), await openEventStorage(config, log, { clock, hasAccount })];
+  const app = createHttpApi([], log);
+  const stored = await openEventStorage(config, log, { clock, hasAccount });
   addNostrRelay(app, config, log, { storage: stored.storage });
   const origin = await app.listen({ host: "127.0.0.1", port: 0 });
   return { origin, time, withoutAccount, close: () => app.close().then(stored.close) };
@@ -39,7 +47,9 @@ export async function startChatRelay(folder: string, store: StoreLocation = { sq
 
 /** Opens an owner's chat on a device that has nothing stored. */
 export async function openChat(origin: string, ownerKey = randomWallet().privateKey, realm: ChatRealm = CHAT_REALM) {
-  const [wallet, secret, emitter] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
+  const wallet = new Wallet(ownerKey);
+  const secret = await chatSecretOf(ownerKey);
+  const emitter = new EventEmitter();
   const account = wallet.address.toLowerCase();
   let changes = 0;
   const onChange = (): void => {

@@ -81,7 +81,9 @@ async function inGroups<Item, Result>(items: readonly Item[], step: (item: Item)
 }
 
 async function signUp(server: Server) {
-  const [wallet, store, network] = [randomWallet(), memoryKeyStore(), await ask<ReadyNetwork>(server, "/network")];
+  const wallet = randomWallet();
+  const store = memoryKeyStore();
+  const network = await ask<ReadyNetwork>(server, "/network");
   const account = wallet.address.toLowerCase();
   const player = await enter(
     server,

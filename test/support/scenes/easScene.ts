@@ -34,7 +34,14 @@ export async function easScene(
   for (const kind of kinds) await (await reader()).register(kind, ({ to, data }) => send(stranger, data, to));
   const write = (from: string, content: AttestationContent) => send(from, encodeAttest(content));
   return {
-    ...{ farm, mill, shop, stranger, eas, send, reader, write },
+    farm,
+    mill,
+    shop,
+    stranger,
+    eas,
+    send,
+    reader,
+    write,
     deploymentFile: { ...deploymentFile, external: { EAS: { address: eas, block: 0 } } },
     certifier: qscFactory.connect(await ethers.getSigner(parameters.multisig)),
     step: (from: string, lot: string, subject?: string, refersTo?: string) =>

@@ -11,11 +11,14 @@ import { ACCOUNTS } from "../../../devnet/network";
 export async function deployHome(home: ChainNode, file: string, attester: Wallet): Promise<Deployment> {
   const address = (index: number): Promise<string> => home.account(index).getAddress();
   const defaults = localParameters({
-    ...{ chainId: BigInt(home.node.chainId), sequencer: await address(ACCOUNTS.sequencer) },
-    ...{ multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) },
+    chainId: BigInt(home.node.chainId),
+    sequencer: await address(ACCOUNTS.sequencer),
+    multisig: await address(ACCOUNTS.multisig),
+    guardian: await address(ACCOUNTS.guardian),
     genesis: { operators: [await address(ACCOUNTS.operators)] },
   });
-  const [signer, operator] = [home.account(ACCOUNTS.deployer), home.account(ACCOUNTS.operators)];
+  const signer = home.account(ACCOUNTS.deployer);
+  const operator = home.account(ACCOUNTS.operators);
   const parameters = { ...defaults, minSigners: 1n, apps: {} };
   const options = { signer, parameters, deploymentStore: fileDeploymentStore(file), artifacts: buildArtifacts() };
   const deployment = await deployChain(options);

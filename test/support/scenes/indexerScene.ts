@@ -29,8 +29,9 @@ export const addressOf = ({ target }: BaseContract): string => String(target).to
 class MiningProvider extends LocalProvider {
   override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
     const result = await super.send(method, params);
-    if (method === "eth_sendTransaction")
+    if (method === "eth_sendTransaction") {
       await until("the transaction is mined", () => super.send("eth_getTransactionReceipt", [result]));
+    }
     return result;
   }
 }
@@ -135,8 +136,9 @@ export async function startIndexerScene() {
   async function settle(of = indexer): Promise<void> {
     await Promise.all([home.mine(1), remote.mine(2)]);
     // Late votes hold finality back for up to four blocks.
-    for (let late = 0; late < 4 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++)
+    for (let late = 0; late < 4 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++) {
       await home.mine(1);
+    }
     await of.reached((await home.provider.getBlockNumber()) - 1, (await remote.provider.getBlockNumber()) - 2);
   }
   async function numberOf(tag: string): Promise<number> {
@@ -156,7 +158,8 @@ export async function startIndexerScene() {
   async function sign(from: SceneChain, wallets: readonly Wallet[] = from.wallets): Promise<void> {
     const { target } = otherOf(from);
     const { outSeq, outAcc, inSeq, resAcc } = await from.gateway.laneState(target.chainId);
-    const [sourceBlock, epoch] = [BigInt(await from.provider.getBlockNumber()), await from.gateway.currentEpoch()];
+    const sourceBlock = BigInt(await from.provider.getBlockNumber());
+    const epoch = await from.gateway.currentEpoch();
     const header = {
       source: BigInt(from.chainId),
       sourceBlock,
@@ -176,7 +179,16 @@ export async function startIndexerScene() {
     );
   }
   return {
-    ...{ home, remote, layer2, voted, chains, indexer, published, settle, sign, lastId },
+    home,
+    remote,
+    layer2,
+    voted,
+    chains,
+    indexer,
+    published,
+    settle,
+    sign,
+    lastId,
     message: (id: string) => indexer.get<WholeMessage>(`/messages/${id}`),
     async send(from: SceneChain, payload = "0x00", attributes: string[] = []): Promise<string> {
       const { chainId, receiver } = otherOf(from);

@@ -56,8 +56,9 @@ export async function startLayer2(
 ): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer: account } = await parts();
-  if ((await contracts.rollup.posterOf(account)).bond === 0n)
+  if ((await contracts.rollup.posterOf(account)).bond === 0n) {
     await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
+  }
   const endpoint = await startInProcessEndpoint();
   const store = await Store.open(data.store);
   const end = new AbortController();
@@ -87,7 +88,10 @@ export async function startLayer2(
   };
   const target = { chainId: CHAIN_ID, rollup };
   const runner = new RollupRunner({
-    ...{ ...shared, rollup: target, crypto: await createLedgerCrypto(), provesFinal: true },
+    ...shared,
+    rollup: target,
+    crypto: await createLedgerCrypto(),
+    provesFinal: true,
     gateway: (await gateway.getAddress()).toLowerCase(),
   });
   const config = { ...configOf(data.log), takeOver, staking: (await cosStaking?.getAddress())?.toLowerCase() };

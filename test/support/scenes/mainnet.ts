@@ -49,7 +49,8 @@ export async function fundedAccount(name: string): Promise<HardhatEthersSigner> 
  * @param overrides Settings that replace those of the file, as environment variables would.
  */
 export async function deployMainnet(overrides: Environment = {}): Promise<Mainnet> {
-  const [multisig, guardian] = [await fundedAccount("multisig"), await fundedAccount("guardian")];
+  const multisig = await fundedAccount("multisig");
+  const guardian = await fundedAccount("guardian");
   const council = await fundedAccount("council");
   const operators = await Promise.all([0, 1, 2, 3, 4].map((index) => fundedAccount(`operator ${index}`)));
   const attesters = operators.map((_, index) => namedWallet(`mainnet attester ${index}`));

@@ -22,7 +22,8 @@ export async function deployMainnetRollup(): Promise<MainnetRollup> {
   const { accessManager: manager, gateway } = mainnet.deployment;
   const { vault: bank, ...contracts } = mainnet.deployment.rollup!;
   const { rollup } = contracts;
-  const [sequencer, other] = [await fundedAccount("sequencer"), await fundedAccount("other poster")];
+  const sequencer = await fundedAccount("sequencer");
+  const other = await fundedAccount("other poster");
   for (const poster of [sequencer, other]) await rollup.connect(poster).payBond({ value: parseEther("100") });
   const verifyingContract = await rollup.getAddress();
   const domain = { name: "COS GameNet", version: "1", chainId: 31_337n, verifyingContract } as const;

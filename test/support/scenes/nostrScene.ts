@@ -21,8 +21,13 @@ const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 /** Starts a relay with its key host, whose key lies in `folder`. */
 export async function startTestRelay(folder: string, given: Partial<NostrConfig> = {}, holdings?: Holdings) {
   const config = {
-    ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "key-server.key"), proxies: [LOOPBACK.host] },
-    ...{ visitorRpc: NO_RPC, sequencer: NOWHERE, ...given },
+    ...nostrSettings.parse({}),
+    ...REALM,
+    keyFile: join(folder, "key-server.key"),
+    proxies: [LOOPBACK.host],
+    visitorRpc: NO_RPC,
+    sequencer: NOWHERE,
+    ...given,
   };
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
   const keyServer = addNostrRelay(app, config, log, holdings && { holdings });
@@ -34,8 +39,17 @@ export async function startWebBefore(folder: string, nostr: string, proxies: str
   mkdirSync(join(folder, "assets"), { recursive: true });
   writeFileSync(join(folder, "paths.json"), "[]");
   const config = {
-    ...{ ...webSettings.parse({}), ...LOOPBACK, appDirectory: folder, nostr, proxies, otherChains: {} },
-    ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, rpcUrl: NOWHERE },
+    ...webSettings.parse({}),
+    ...LOOPBACK,
+    appDirectory: folder,
+    nostr,
+    proxies,
+    otherChains: {},
+    sequencer: NOWHERE,
+    sponsor: NOWHERE,
+    indexer: NOWHERE,
+    files: NOWHERE,
+    rpcUrl: NOWHERE,
     network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
   };
   const app = await buildWeb(config, systemClock, log);
@@ -45,7 +59,9 @@ export async function startWebBefore(folder: string, nostr: string, proxies: str
 /** Joins a relay, and records all that the visit gets and sends. */
 export function recordedVisit(origin: string) {
   const seen = { near: [] as readonly Visitor[], chat: [] as string[][], states: [] as boolean[] };
-  const [got, sent, sockets] = [[] as string[], [] as string[], [] as WebSocket[]];
+  const got = [] as string[];
+  const sent = [] as string[];
+  const sockets = [] as WebSocket[];
   const visit = joinRelay(origin, {
     connect(url) {
       const socket = new WebSocket(url).on("message", (data) => got.push(String(data)));
@@ -65,7 +81,12 @@ export function recordedVisit(origin: string) {
     onState: (isConnected) => void seen.states.push(isConnected),
   });
   return {
-    ...{ visit, seen, got, sent, sockets, close: () => visit.close() },
+    visit,
+    seen,
+    got,
+    sent,
+    sockets,
+    close: () => visit.close(),
     /** Hands the visit a frame, as a hostile relay would. */
     inject: (frame: unknown) => sockets.at(-1)?.emit("message", Buffer.from(JSON.stringify(frame)), false),
   };

@@ -7,7 +7,9 @@ import { accountScene, deployForWebApp, signerAs } from "./accountScene";
 /** What a user of the SDK's package has: a deployment file, and a signer with 20,000 COS. */
 export async function outsideDeveloper() {
   const home = await deployForWebApp();
-  const [{ cos }, { user }, signer] = [home.token, accountScene(home), await ethers.provider.getSigner(15)];
+  const { cos } = home.token;
+  const { user } = accountScene(home);
+  const signer = await ethers.provider.getSigner(15);
   await cos.connect(await signerAs({ getAddress: async () => user.address })).transfer(signer, parseEther("20000"));
   return { deployment: DeploymentFile.read(home.deploymentFile), signer, cos };
 }

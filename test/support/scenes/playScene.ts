@@ -30,13 +30,22 @@ export const FREE: TableSettings = {
   allowsItems: false,
 };
 export const NETWORK: ReadyNetwork = {
-  ...{ state: "ready", name: "test", id: "0x01", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
-  ...{ challengeSeconds: 60, isTestnet: false, stake: "100", exitFee: "0", games: { TicTacToe: 1 } },
+  state: "ready",
+  name: "test",
+  id: "0x01",
+  chainId: Number(VENUE.chainId),
+  rollup: VENUE.rollup,
+  challengeSeconds: 60,
+  isTestnet: false,
+  stake: "100",
+  exitFee: "0",
+  games: { TicTacToe: 1 },
 };
 
 /** Writes a web app whose samples are Putt and tic-tac-toe. The latter has the given name. */
 function appOf(name: string): string {
-  const [folder, picture] = [temporaryFolder("play-"), fileIdOf(PICTURE)];
+  const folder = temporaryFolder("play-");
+  const picture = fileIdOf(PICTURE);
   const tables = [2, 3].map((seats) => ({ seats, moves: 9 }));
   const manifest = manifestSchema.parse({ name, line: "Three in a row.", picture, board: picture, tables });
   const sample: Sample = { contract: "TicTacToe", path: "tic-tac-toe", cid: picture.cid, manifest };
@@ -48,7 +57,9 @@ function appOf(name: string): string {
   };
   for (const each of ["assets", "files"]) mkdirSync(join(folder, each));
   const files = {
-    ...{ "index.html": PAGE, "samples.json": JSON.stringify([sample, putt]), [`files/${picture.cid}`]: PICTURE },
+    "index.html": PAGE,
+    "samples.json": JSON.stringify([sample, putt]),
+    [`files/${picture.cid}`]: PICTURE,
     "paths.json": '["/", "/play/:id", "/table/:id", "/i/:id"]',
   };
   for (const [file, content] of Object.entries(files)) writeFileSync(join(folder, file), content);
@@ -73,8 +84,17 @@ export async function startPlaySite(
 ): Promise<PlaySite> {
   const nowhere = "http://127.0.0.1:9";
   const config = {
-    ...{ ...webSettings.parse({}), host: "127.0.0.1", port: 0, appDirectory: appOf(name), network: () => NETWORK },
-    ...{ sequencer: baseUrl, sponsor: nowhere, indexer: nowhere, files: nowhere, rpcUrl: nowhere, otherChains: {} },
+    ...webSettings.parse({}),
+    host: "127.0.0.1",
+    port: 0,
+    appDirectory: appOf(name),
+    network: () => NETWORK,
+    sequencer: baseUrl,
+    sponsor: nowhere,
+    indexer: nowhere,
+    files: nowhere,
+    rpcUrl: nowhere,
+    otherChains: {},
   };
   const app = await buildWeb({ ...config, ...settings }, clock, SILENT);
   const server: Server = {

@@ -36,8 +36,14 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
   const config: IndexerConfig = {
     ...indexerSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
     totalCallsPerSecond: 1_000_000,
-    ...{ host: "127.0.0.1", port: 0, proxies: [], peers: { static: [], fromRegistry: false }, chains: given },
-    ...{ store: { sqlite: join(folder, "indexer.sqlite") }, directory: folder, ...settings },
+    host: "127.0.0.1",
+    port: 0,
+    proxies: [],
+    peers: { static: [], fromRegistry: false },
+    chains: given,
+    store: { sqlite: join(folder, "indexer.sqlite") },
+    directory: folder,
+    ...settings,
   };
   const warnings: string[] = [];
   const log = createLog({ operator: "indexer", level: "warn" }, { write: (line) => void warnings.push(line) });

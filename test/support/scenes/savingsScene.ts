@@ -46,10 +46,24 @@ export async function startSavingsScene() {
     const wallet = keyWallet(site, { address, unlock: async () => privateKey });
     return connectAccount(site, { address, wallet }, memoryTextStore(), user.review);
   };
-  const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
+  const ada = await person("holder");
+  const bob = await person("bob");
+  const cy = await person("cy");
+  const eve = await person("eve");
   const nativeToken = nativeTokenOf(site.home);
   return {
-    ...{ home, site, description, nativeToken, indexer, endpoint, reviews, settle, ada, bob, cy, eve },
+    home,
+    site,
+    description,
+    nativeToken,
+    indexer,
+    endpoint,
+    reviews,
+    settle,
+    ada,
+    bob,
+    cy,
+    eve,
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
     async save(key: ConnectedAccount, ...partners: ConnectedAccount[]): Promise<string> {

@@ -36,7 +36,9 @@ export class SeatScene {
 
   /** Starts the server, and returns a function that stops it. */
   async listen(): Promise<() => Promise<void>> {
-    const [{ sequencer }, { tokens }, log] = [this.scene, this, { error: () => undefined }];
+    const { sequencer } = this.scene;
+    const { tokens } = this;
+    const log = { error: () => undefined };
     const front = createHttpApi([], log);
     acceptTokens(front.server, tokens);
     const routes = new Router(log);

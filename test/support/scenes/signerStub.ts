@@ -38,8 +38,9 @@ export async function startSignerStub(
     if (rejection !== undefined) throw new Error(rejection);
     if (method === signTyped) {
       const payload = dialect === "clef" ? params[1] : (JSON.parse(params[1] as string) as unknown);
-      if (dialect === "clef" && JSON.stringify(payload).includes("address[]"))
+      if (dialect === "clef" && JSON.stringify(payload).includes("address[]")) {
         throw new Error("unhandled type address[]");
+      }
       return signTypedData(wallet, payload as TypedData);
     }
     const { from: _, gas, ...fields } = params[0] as Readonly<Record<string, string>>;
@@ -85,7 +86,11 @@ export async function startRemoteSigner(wallet: BaseWallet): Promise<RemoteSigne
   });
   const source = { rpc: listening.url, address: wallet.address, timeoutMs: 60_000 };
   const signer: RemoteSigner = {
-    ...{ ...listening, source, key: new RemoteKey(source), requests: 0, isDown: false },
+    ...listening,
+    source,
+    key: new RemoteKey(source),
+    requests: 0,
+    isDown: false,
     hold() {
       let release = (): void => undefined;
       held = new Promise((resolve) => (release = resolve));

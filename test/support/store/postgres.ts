@@ -80,8 +80,9 @@ function copyCluster(from: string, to: string): void {
   const { uid, gid } = statSync(from);
   cpSync(from, to, { recursive: true });
   if (!IS_ROOT) return;
-  for (const name of ["", ...readdirSync(to, { recursive: true, encoding: "utf8" })])
+  for (const name of ["", ...readdirSync(to, { recursive: true, encoding: "utf8" })]) {
     chownSync(join(to, name), uid, gid);
+  }
 }
 
 /** Starts a server with an empty cluster of its own. */

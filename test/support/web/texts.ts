@@ -22,8 +22,9 @@ export function findTexts(): Readonly<Record<"marked" | "bare", readonly (readon
       const isLabel =
         ts.isStringLiteral(node) && /^(aria-label|placeholder|label|title|text)=/.test(node.parent.getText());
       const isLiteral = ts.isJsxText(node) && /^<code|^<[^>]*translate=\{false\}/.test(node.parent.getText());
-      if ((isLabel || (ts.isJsxText(node) && !isLiteral)) && /[A-Za-z]{2}/.test(node.text))
+      if ((isLabel || (ts.isJsxText(node) && !isLiteral)) && /[A-Za-z]{2}/.test(node.text)) {
         found.bare.push([file, node.text.trim()]);
+      }
       ts.forEachChild(node, (child) => visit(child, isTable || called === "untranslated"));
     };
     visit(ts.createSourceFile(file, readFileSync(join(SOURCES, file), "utf8"), ts.ScriptTarget.Latest, true), false);

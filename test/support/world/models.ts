@@ -41,14 +41,15 @@ export function stack({ count = 1, size = 1, image = Buffer.alloc(0), json }: St
     ]),
   );
   const whole = {
-    ...{ asset: { version: "2.0" }, scenes: [{ nodes: [0] }], nodes: [{ mesh: 0 }] },
+    asset: { version: "2.0" },
+    scenes: [{ nodes: [0] }],
+    nodes: [{ mesh: 0 }],
     meshes: [{ primitives: [{ attributes: { POSITION: 0 }, material: 0 }] }],
     materials: [{ pbrMetallicRoughness: image.length > 0 ? { baseColorTexture: { index: 0 } } : {} }],
-    ...{
-      textures: [{ source: 0 }],
-      images: [{ bufferView: 1 }],
-      buffers: [{ byteLength: points.byteLength + image.length }],
-    },
+
+    textures: [{ source: 0 }],
+    images: [{ bufferView: 1 }],
+    buffers: [{ byteLength: points.byteLength + image.length }],
     accessors: [{ bufferView: 0, componentType: 5126, count: 3 * count, type: "VEC3", min: [0, 0, 0], max: [1, 1, 1] }],
     bufferViews: [
       { buffer: 0, byteLength: points.byteLength },

@@ -10,7 +10,8 @@ describe("game:claim-quest", () => {
     const { deployment, file } = await running();
     const { registry, assets, quests } = deployment.games!;
     const developer = await ethers.getSigner((await registry.gameOf(1)).developer);
-    const [account, item] = [Wallet.createRandom().address, idOf("item", 1n, { gameId: 1n })];
+    const account = Wallet.createRandom().address;
+    const item = idOf("item", 1n, { gameId: 1n });
     await registry.connect(developer).setOperator(1, quests, true);
     await assets.connect(developer).defineItem(1, params());
     const until = (await time.latest()) + 3_600;

@@ -124,7 +124,8 @@ describe("tasks of assets and the market", () => {
   it("sell for BNB: list, approve, buy in parts, withdraw", async () => {
     const { file, games, potion, out } = await listed();
     const market = games.marketplace;
-    const [seller, buyer] = [await account(SELLER), await account(BUYER)];
+    const seller = await account(SELLER);
+    const buyer = await account(BUYER);
     expect(await games.assets.isApprovedForAll(seller, market)).to.equal(true);
     const saved = readOrderFile(await readFile(out, "utf8"));
     expect(saved?.order).to.include({ maker: seller, taker: ZeroAddress, amount: 3n, unitPrice: PRICE });

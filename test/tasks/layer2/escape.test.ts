@@ -115,11 +115,13 @@ async function deadWithMarket() {
   const id = idOf("item", 1n, { gameId });
   await assets.connect(seller).mint(seller, id, 1);
   await assets.connect(seller).setApprovalForAll(vault, true);
-  const [own, value] = [vault.connect(seller), await rollup.depositPrice()];
+  const own = vault.connect(seller);
+  const value = await rollup.depositPrice();
   layer2.recordEntry(await (await own.deposit(0, 1n, seller, 0, { value: value + 1n })).wait());
   layer2.recordEntry(await (await own.depositItems(id, 1n, seller, 3, { value })).wait());
   layer2.recordEntry(await (await own.listItem(id, 0, 0, { value })).wait());
-  const [sale, buyer] = [{ item: 5, amount: 1n, price: 1_000n }, new Uint8Array(20)];
+  const sale = { item: 5, amount: 1n, price: 1_000n };
+  const buyer = new Uint8Array(20);
   await layer2.force(
     seller,
     encodeTransaction({ kind: "ItemOffer", ...sale, receive: 4, market: 6, until: NEVER, buyer }),

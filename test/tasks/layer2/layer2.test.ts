@@ -174,7 +174,8 @@ describe("tasks of layer 2", () => {
       ask<L2Table>("layer2:play", from, { session: `${session}`, ...args });
 
     it("plays a game for a stake to its end, which pays the winner", async () => {
-      const [alice, bob] = [await balanceOf(ALICE), await balanceOf(BOB)];
+      const alice = await balanceOf(ALICE);
+      const bob = await balanceOf(BOB);
       const opened = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
       expect([opened.phase, opened.seat, opened.accounts.length]).to.deep.equal(["waiting", 0, 1]);
       const { session } = opened;
@@ -271,7 +272,8 @@ describe("tasks of layer 2", () => {
 
   describe("session keys and owners", () => {
     it("grants a key a budget in a slot, gives it a seat, and revokes it", async () => {
-      const [key, account] = [await address(DAVE), `${(await holderOf(ALICE)).index}`];
+      const key = await address(DAVE);
+      const account = `${(await holderOf(ALICE)).index}`;
       const keyOf = async () => (await ask<readonly L2Holder[]>("layer2:accounts", ALICE))[0]?.keys[0];
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
@@ -290,7 +292,8 @@ describe("tasks of layer 2", () => {
     });
 
     it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
-      const [owner, newOwner] = [await address(ERIN), Wallet.createRandom().address];
+      const owner = await address(ERIN);
+      const newOwner = Wallet.createRandom().address;
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
       const all = await until("all 40 accounts are listed", async () => {
         const found = await ask<readonly L2Holder[]>("layer2:accounts", ERIN);
@@ -304,10 +307,8 @@ describe("tasks of layer 2", () => {
 
     it("lends a staker's quota to an existing game or an owner, and lists the delegations of both sides", async () => {
       const { token, cosStaking } = fixture.deployment;
-      const [rich, staker] = [
-        await ethers.getSigner(await token!.ecosystemVault.getAddress()),
-        accounts[Number(STAKER)]!,
-      ];
+      const rich = await ethers.getSigner(await token!.ecosystemVault.getAddress());
+      const staker = accounts[Number(STAKER)]!;
       await impersonateAccount(rich.address);
       await setBalance(rich.address, parseEther("1"));
       const stake = parseEther("100000");
@@ -544,8 +545,10 @@ describe("tasks of layer 2", () => {
     });
 
     it("reopens a game on layer 2 once the guardian's retirement is reversed", async () => {
-      const [{ guardian, multisig }, { games, accessManager }] = [await parts(), fixture.deployment];
-      const [game, registry] = [{ game: "3" }, games!.registry];
+      const { guardian, multisig } = await parts();
+      const { games, accessManager } = fixture.deployment;
+      const game = { game: "3" };
+      const registry = games!.registry;
       const shows = (retired: number) =>
         until(`the game's retired flag is ${retired}`, async () =>
           (await api.games()).find((each) => each.gameId === 3n && each.retired === retired),

@@ -21,13 +21,20 @@ export async function bondedLayer2({ deployment }: TasksFixture, sequencer: Sign
   await rollup.connect(sequencer).payBond({ value: await rollup.BOND() });
   const block = (await ethers.provider.getBlock(deploymentFile.contracts.Rollup?.block ?? 0))!;
   const domain = { name: "COS GameNet", version: "1", chainId: 31_337n, verifyingContract: await rollup.getAddress() };
-  const [seconds, ZERO] = [BigInt(block.timestamp), ethers.ZeroHash];
+  const seconds = BigInt(block.timestamp);
+  const ZERO = ethers.ZeroHash;
   const beginning: BatchStruct = {
     number: 0n,
     parent: ZERO,
     state: { root: ZERO, nextLeaf: 1, queue: 0n, work: 0n },
-    ...{ time: seconds, queueTime: seconds, postedAt: seconds, blockNumber: BigInt(block.number) },
-    ...{ poster: ethers.ZeroAddress, mode: 0, segments: 0, data: ZERO },
+    time: seconds,
+    queueTime: seconds,
+    postedAt: seconds,
+    blockNumber: BigInt(block.number),
+    poster: ethers.ZeroAddress,
+    mode: 0,
+    segments: 0,
+    data: ZERO,
   };
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   return new Layer2({ rollup, admin: sequencer, sequencer, beginning, digests } as never);

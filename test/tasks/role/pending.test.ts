@@ -73,7 +73,8 @@ describe("role:pending", () => {
   it("allows for a long delay that has since been reduced", async () => {
     const { deploymentFile } = fixture.deployment;
     const granted = (delay: number) => ({
-      ...{ contract: "AccessManager", event: "RoleGranted" },
+      contract: "AccessManager",
+      event: "RoleGranted",
       args: { roleId: "1", account: deploymentFile.deployer, delay: `${delay}` },
     });
     const adminTxs = [{ transaction: ethers.ZeroHash, block: 1, events: [granted(50 * DAY), granted(60)] }];

@@ -13,7 +13,8 @@ import { REMOTE_GATEWAY, parts, testArtifacts } from "../../support/scenes/deplo
 import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "../support";
 
 const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
-const [MULTISIG, GUARDIAN] = [{ from: "1" }, { from: "2" }];
+const MULTISIG = { from: "1" };
+const GUARDIAN = { from: "2" };
 
 /**
  * Those that revert here: the deployment has connected the contracts, the home gateway accepts no restored set, no entry
@@ -49,7 +50,8 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
   const { user } = await parts();
   const somebody = await user.getAddress();
   const now = BigInt(await time.latest());
-  const [start, end] = [now + 10_000n, now + 20_000n];
+  const start = now + 10_000n;
+  const end = now + 20_000n;
   const cos = address("COSToken");
   const token = await ethers.deployContract("OddTokenMock", [somebody, 1]);
   const addLane = deployment.gateway.interface.getFunction("addLane").selector;
@@ -143,8 +145,9 @@ describe("role:call", () => {
     const first = await callAll();
     expect(new Set(Object.values(first))).to.deep.equal(new Set(["executed", "scheduled"]));
     await time.increase(61);
-    for (const [name, outcome] of Object.entries(first))
+    for (const [name, outcome] of Object.entries(first)) {
       if (outcome === "executed") delete (wanted as Record<string, string>)[name];
+    }
     expect(new Set(Object.values(await callAll()))).to.deep.equal(new Set(["executed"]));
 
     expect(await differences(fixture)).to.deep.equal([]);

@@ -115,7 +115,8 @@ describe("a deployment under a Safe", () => {
 
   it("lists scheduled calls whose arguments are cut short or padded, each with a call that cancels it", async () => {
     const { deployment, file } = await afresh(running);
-    const [{ multisig, guardian }, manager] = [await parts(), deployment.accessManager];
+    const { multisig, guardian } = await parts();
+    const manager = deployment.accessManager;
     const { to, data } = await deployment.games!.marketplace.setFee.populateTransaction(300);
     for (const odd of [data.slice(0, 10), `${data}00`]) await manager.connect(multisig).schedule(to, odd, 0);
     const { lines } = await recordingSay(() => run<object>(file, "role:pending", { quiet: false }));

@@ -13,7 +13,9 @@ import { auditToken, type TokenFacts } from "../../../tools/chaos/audit/token";
 
 const SENDER = "0x1000000000000000000000000000000000000001";
 const RECEIVER = "0x2000000000000000000000000000000000000002";
-const [SUCCEEDED, FAILED, FAILED_FINAL] = [2n, 3n, 4n];
+const SUCCEEDED = 2n;
+const FAILED = 3n;
+const FAILED_FINAL = 4n;
 
 const messageOf = (seq: bigint): Message => ({
   seq,

@@ -19,8 +19,14 @@ function scene() {
       isRunning = event === "start";
     };
     return {
-      ...{ name, url: "", config: "", directory: "", isRunning: () => isRunning },
-      ...{ start: change("start"), stop: change("stop"), kill: change("kill") },
+      name,
+      url: "",
+      config: "",
+      directory: "",
+      isRunning: () => isRunning,
+      start: change("start"),
+      stop: change("stop"),
+      kill: change("kill"),
       signal: (signal) => void events.push(`${signal} ${name}`),
     };
   };

@@ -34,7 +34,8 @@ describe("A chain that endpoints invent together", () => {
     const { gateway, target } = await deployGatewayFrom(new NonceManager(new Wallet(KEY, provider)));
     await (await gateway.sendMessage(onRemote(REMOTE_GATEWAY), "0x00", [])).wait();
     await mineBlocks(node, 5);
-    const [sourceChainId, sourceGateway] = [target.chainId, target.gateway];
+    const sourceChainId = target.chainId;
+    const sourceGateway = target.gateway;
     lane = { sourceChainId, sourceGateway, targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY };
     const { hash } = await nodeRpc<{ readonly hash: string }>(endpoint.url, "eth_getBlockByNumber", ["0x0", false]);
     votes = { trustedBlock: hash, epochLength: BSC_TESTNET_RULES.epochLength };

@@ -22,10 +22,11 @@ describe("The sentences of events", () => {
     const events = Object.entries(TRANSACTIONS).map(([name, { fields }]) => {
       return { contract: "Layer2", name, args: [...Object.keys(fields), "signer", "receiver", "session"] };
     });
-    for (const [contract, { abi }] of Object.entries(CONTRACTS))
+    for (const [contract, { abi }] of Object.entries(CONTRACTS)) {
       abi.dynamic.forEachEvent(
         ({ name, inputs }) => void events.push({ contract, name, args: inputs.map((each) => each.name) }),
       );
+    }
     const wrong = events.filter(({ contract, name, args }) => {
       const sentence = sentences.get(`${contract}.${name}`) ?? sentences.get(name);
       return (
@@ -50,9 +51,10 @@ describe("The sentences of events", () => {
       ["LanePauseSet", { paused: false }, "LanePauseSet:off"],
       ["SequencerSet", { admitted: false }, "SequencerSet:off"],
       ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
-    ] as const)
+    ] as const) {
       expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)
         .to.be.a("string")
         .and.equal(SENTENCES[key]);
+    }
   });
 });

@@ -23,7 +23,8 @@ describe("Invalidating all queries", () => {
   }
 
   it("repeats only the first fetches that match the filters", async () => {
-    const [client, requests] = [new QueryClient(), [] as string[]];
+    const client = new QueryClient();
+    const requests = [] as string[];
     const subscriptions = ["rating", "file"].map((key) =>
       new QueryObserver(client, { queryKey: [key], queryFn: async () => requests.push(key) }).subscribe(
         () => undefined,

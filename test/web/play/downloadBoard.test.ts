@@ -11,7 +11,8 @@ const status = (code: number) => () => new Response(null, { status: code });
 
 /** Downloads a board, without pauses. The requests for its first block fail with each of the faults in turn. */
 async function download(faults: readonly Fault[], signal = new AbortController().signal) {
-  const [blocks, progress] = [blocksOf(FILE), [] as number[]];
+  const blocks = blocksOf(FILE);
+  const progress = [] as number[];
   let attempts = 0;
   mock.method(globalThis, "setTimeout", (resume: () => void) => queueMicrotask(resume));
   mock.method(globalThis, "fetch", async (url: string) => {
@@ -38,8 +39,9 @@ describe("The download of a large board", () => {
   });
 
   it("does not retry a block that is missing or removed", async () => {
-    for (const code of [404, 410])
+    for (const code of [404, 410]) {
       expect(await download([status(code)])).to.include({ attempts: 1, isIntact: undefined });
+    }
   });
 
   it("does not retry after it is aborted", async () => {

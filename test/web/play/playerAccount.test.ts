@@ -48,8 +48,16 @@ const TICKET: MatchmakingTicket = {
   allowsItems: false,
 };
 const NETWORK: ReadyNetwork = {
-  ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
-  ...{ challengeSeconds: 60, isTestnet: false, games: {}, stake: `${STAKE}`, exitFee: "7" },
+  state: "ready",
+  name: "test",
+  id: "test",
+  chainId: Number(VENUE.chainId),
+  rollup: VENUE.rollup,
+  challengeSeconds: 60,
+  isTestnet: false,
+  games: {},
+  stake: `${STAKE}`,
+  exitFee: "7",
 };
 
 /** Rules of a game that accepts every move. */
@@ -106,8 +114,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     const { pathname } = new URL(url);
     if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as { signed: string });
     if (pathname.startsWith("/sponsor")) return Response.json({ max: `${script.max ?? 0n}` });
-    if (script.forgets === true && pathname.startsWith("/rollup/transactions"))
+    if (script.forgets === true && pathname.startsWith("/rollup/transactions")) {
       return Response.json({ results: [{ error: "NONCE_USED" }] }, { status: init.body === undefined ? 404 : 200 });
+    }
     if (pathname === "/rpc") {
       const calls = JSON.parse(init.body ?? "") as Parameters<typeof layer1>[0];
       const result = (call: typeof calls, id = 0) => ({ id, result: layer1(call) });
@@ -128,8 +137,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     if (isDropped && script.drops === "responses") await fetch(url, init);
     if (isDropped) return Response.json({});
     const response = await fetch(url, init);
-    if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--)
+    if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--) {
       throw new TypeError("lost");
+    }
     if (script.denies !== true) return response;
     const reply = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
     if (reply.phase === "running") return Response.json({}, { status: 404 });
@@ -143,8 +153,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
 function lobbySaying(messages: readonly FromLobby[]): SocketLike {
   const events = new EventTarget();
   setImmediate(() => {
-    for (const message of messages)
+    for (const message of messages) {
       events.dispatchEvent(new MessageEvent("message", { data: JSON.stringify(message) }));
+    }
     events.dispatchEvent(new Event("close"));
   });
   const addEventListener = events.addEventListener.bind(events) as SocketLike["addEventListener"];
@@ -198,7 +209,8 @@ function accountAt(scene: Scene, script: Script) {
     { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup, optional },
   ];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
-  const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
+  const wallet = keyWallet(site, { address, unlock: async () => privateKey });
+  const reviews = [] as Review[];
   const user = connectAccount(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
   return { user, reviews, nativeToken: site.tokens[0] as Token };
 }
@@ -220,7 +232,8 @@ describe("A guest of the pages", () => {
 
   it("joins no table on other terms than its wish, whatever the lobby says [WEBAPP-5]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ open }, { seek }] = [deviceOf(scene, 1), deviceOf(scene, 0)];
+      const { open } = deviceOf(scene, 1);
+      const { seek } = deviceOf(scene, 0);
       const others = [
         { stake: STAKE / 2n },
         { moveSeconds: 3_601, lifeSeconds: 360_100 },
@@ -228,8 +241,9 @@ describe("A guest of the pages", () => {
         { allowsItems: true },
         { startBy: now() + 3_600n },
       ];
-      for (const other of others)
+      for (const other of others) {
         expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
+      }
       const table = await open();
       expect(
         await seek([join(table)], {
@@ -242,8 +256,10 @@ describe("A guest of the pages", () => {
 
   it("takes one seat however often the lobby asks, and reaches its table although an answer is lost", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [{ open }, { seek, signIn }] = [deviceOf(scene, 1), deviceOf(scene, 0, { losses: 1 })];
-      const [large, small] = [await open({ players: 6 }), await open()];
+      const { open } = deviceOf(scene, 1);
+      const { seek, signIn } = deviceOf(scene, 0, { losses: 1 });
+      const large = await open({ players: 6 });
+      const small = await open();
       expect(await failureOf(seek([large, large, large].map(join), { ...TICKET, seats: 6 }))).to.equal("NOBODY_SAT");
       expect(await signIn()).to.include({ budget: BUDGET - STAKE });
       expect(await seek([join(small)])).to.include({ opening: small.opening });
@@ -266,8 +282,9 @@ describe("A guest of the pages", () => {
       const first = await signIn();
       const otherTab = await returning(server, NETWORK, owner.address, { ...keys });
       const terms = { ...TICKET, game: scene.game, stake: 0n, players: 2, setup: new Uint8Array() };
-      for (const [at, player] of [otherTab, first, otherTab].entries())
+      for (const [at, player] of [otherTab, first, otherTab].entries()) {
         await player?.account.openSession(first.balance, { ...terms, startBy: now() + 60n + BigInt(at) });
+      }
       expect(await scene.api.sessionsOf(first.account.index)).to.have.length(3);
     }));
 
@@ -308,7 +325,9 @@ describe("A guest of the pages", () => {
 
   it("moves a running seat to a second device", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [first, second, other] = [deviceOf(scene, 0), deviceOf(scene, 0), deviceOf(scene, 1)];
+      const first = deviceOf(scene, 0);
+      const second = deviceOf(scene, 0);
+      const other = deviceOf(scene, 1);
       const session = await first.open();
       await other.seek([join(session)]);
       await takeOverSeat(second.server, NETWORK, second.owner, second.keys, session, {
@@ -329,7 +348,8 @@ describe("A guest of the pages", () => {
 
   it("finds its coins behind a stranger's account, in which it has a key already [WEBAPP-10]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const [stranger, { address }] = [await scene.account(1), walletOf(7)];
+      const stranger = await scene.account(1);
+      const { address } = walletOf(7);
       const { signIn } = deviceOf(scene, 7);
       await stranger.transferToNew(balanceOf(1), address, 1n, 0);
       await signIn();
@@ -348,7 +368,8 @@ describe("A guest of the pages", () => {
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { filled: keccak256("0x") };
-      const [{ user, reviews, nativeToken }, to] = [accountAt(scene, script), randomWallet().address];
+      const { user, reviews, nativeToken } = accountAt(scene, script);
+      const to = randomWallet().address;
       await cashOut(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
       expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });

@@ -47,8 +47,9 @@ describe("The pages' texts", () => {
   it("are translated in an application's folder exactly if only that application uses them", () => {
     const ownerOf = (file: string): string => applicationOf(`web/src/${file}`) ?? "core";
     const owners = new Map<string, string>();
-    for (const [file, text] of texts.marked)
+    for (const [file, text] of texts.marked) {
       owners.set(text, (owners.get(text) ?? ownerOf(file)) === ownerOf(file) ? ownerOf(file) : "core");
+    }
     const misplaced = catalogues.flatMap((file) =>
       translationsIn(file)
         .filter(([text]) => (owners.get(text) ?? ownerOf(file)) !== ownerOf(file))

@@ -17,11 +17,13 @@ describe("A holder's amount", () => {
   it("is read as it is written, to the last digit", () => {
     for (const decimals of [0, 6, 18]) {
       const unit = { ...COS, decimals };
-      for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n])
+      for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n]) {
         expect(parseAmount(exactAmount(amount, unit), unit)).to.equal(amount);
+      }
     }
-    for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"])
+    for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"]) {
       expect(parseAmount(half, COS), half).to.equal(5n * 10n ** 17n);
+    }
   });
 
   it("is shown as a balance without the wei that opens an account", () => {

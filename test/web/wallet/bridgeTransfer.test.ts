@@ -29,7 +29,8 @@ const rpc: Rpc = (method, ...params) =>
 
 /** A way back into a lockbox. Both ends share one gateway, and each takes the other for the remote chain. */
 async function wayBack() {
-  const [{ gateway }, of] = [await deployGateway(), await actors()];
+  const { gateway } = await deployGateway();
+  const of = await actors();
   const token = await ethers.deployContract("TaxingERC20Mock", [of.alice, 2n ** 100n]);
   const params = paramsOf(of, {
     roles: { ...rolesOf(of), adminDelay: 0n },

@@ -13,8 +13,9 @@ describe("Visitors who arrive at the same parcel", () => {
       let east = freePlace(at(0), standing);
       east !== undefined && standing.length < 99;
       east = freePlace(at(0), standing)
-    )
+    ) {
       standing.push(at(east));
+    }
     expect(new Set(standing.map(([x]) => x)).size)
       .to.equal(standing.length)
       .and.equal(13);

@@ -88,8 +88,9 @@ describe("Importing a model", () => {
     expect(await failureOf(fileOf("a.glb", textured("Textures/colormap.png")))).to.match(
       /^MODEL_INCOMPLETE.*colormap\.png/,
     );
-    for (const files of [[], [fileOf("a.fbx", "")], [model, model]])
+    for (const files of [[], [fileOf("a.fbx", "")], [model, model]]) {
       expect(await failureOf(...files)).to.match(/^NOT_ONE_MODEL/);
+    }
     for (const text of ["", "<html>", "null"]) expect(await failureOf(fileOf("a.glb", text))).to.match(/^NOT_GLB/);
     const compressed = stack({ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } });
     expect(await failureOf(fileOf("a.glb", compressed))).to.match(/^EXTENSION/);

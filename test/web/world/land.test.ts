@@ -40,8 +40,13 @@ describe("Land", () => {
     land = new Land([host.origin], { x: 0, y: 0 });
     await untilShown("all seven parcels are loaded", () => land.contents.value.size === 7);
     expect(states()).to.deep.equal({
-      ...{ "0,1": "WRONG_SIZE", "1,0": "BOX", "-1,0": "FILE_MISSING", "0,-1": "NOT_A_SCENE" },
-      ...{ "1,1": "BLOCKED", "1,-1": "BYTES", "2,2": true },
+      "0,1": "WRONG_SIZE",
+      "1,0": "BOX",
+      "-1,0": "FILE_MISSING",
+      "0,-1": "NOT_A_SCENE",
+      "1,1": "BLOCKED",
+      "1,-1": "BYTES",
+      "2,2": true,
     });
     // A builder uploads after its transaction.
     host.pin(KIT.pond);

@@ -57,11 +57,13 @@ describe("readModels", () => {
     "a negative count": [{ json: accessor(-3e9) }, "NOT_GLB"],
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };
-  for (const [name, [model, expected]] of Object.entries(cases))
+  for (const [name, [model, expected]] of Object.entries(cases)) {
     it(`gives ${expected} for ${name} [WORLD-5]`, () => expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
+  }
 
   it("counts a parcel's models together and after placing, and a repeated file's image once [WORLD-5]", () => {
-    const [half, textured] = [{ bytes: stack({ count: 10_001, size: 0.1 }) }, { bytes: stack({ image: png(8) }) }];
+    const half = { bytes: stack({ count: 10_001, size: 0.1 }) };
+    const textured = { bytes: stack({ image: png(8) }) };
     expect(outcome([half, half])).to.equal("TRIANGLES");
     expect(outcome([{ ...textured, place: new Matrix4().makeTranslation(7.6, 0, 0) }])).to.equal("BOX");
     expect(outcome(times(5, () => textured))).to.equal(5);
@@ -79,7 +81,8 @@ describe("readModels", () => {
   });
 
   it("accepts no damaged file with too many triangles or a stray vertex [WORLD-5]", () => {
-    const [random, originals] = [new Random(1), [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })]];
+    const random = new Random(1);
+    const originals = [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })];
     const values = [-1, 0, 1, 0.5, 3, 1e9, 2 ** 53, -1e308, 1e308, null, "7", "__proto__", [], {}, [0, 0, 0, 0], true];
     let accepted = 0;
     const rounds = operationCount(5_000);

@@ -44,7 +44,8 @@ describe("Walker", () => {
 
 describe("Watchdog", () => {
   it("barks after two slow frames in a row, and not after a rest or a hidden tab", () => {
-    const [watchdog, clock] = [new Watchdog(), { now: 0 }];
+    const watchdog = new Watchdog();
+    const clock = { now: 0 };
     const frame = (ms: number, meanwhile?: () => void): boolean => {
       watchdog.drew(clock.now);
       meanwhile?.();

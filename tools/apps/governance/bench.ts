@@ -14,7 +14,9 @@ const DESCRIPTION = "x".repeat(300);
  */
 async function governanceGas(): Promise<GasReport> {
   const { governor, delegation, pledges, validators, delegators } = await deployGovernor();
-  const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
+  const [validator] = validators as [Account];
+  const [voter] = delegators as [Account];
+  const three = validators.slice(1);
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
   for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
@@ -26,7 +28,9 @@ async function governanceGas(): Promise<GasReport> {
       [callTo(delegation, "setTreasury", toBeHex(treasury, 20))],
       signedDescription(DESCRIPTION, proposer.address),
     );
-  const [first, second, third] = [await make(1, validator), await make(2, three[0]!), await make(3, three[1]!)];
+  const first = await make(1, validator);
+  const second = await make(2, three[0]!);
+  const third = await make(3, three[1]!);
   await third.open();
   return {
     governPropose: await gasOf(Promise.resolve(first.sent)),

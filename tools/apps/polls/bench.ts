@@ -15,7 +15,8 @@ async function pollGas(): Promise<GasReport> {
   const deployer = new Wallet(id("polls benchmark"), ethers.provider);
   await setBalance(deployer.address, parseEther("1"));
   const [creator] = await ethers.getSigners();
-  const [polls, gas] = [(await deployPolls(deployer)).connect(creator), {} as Record<string, number>];
+  const polls = (await deployPolls(deployer)).connect(creator);
+  const gas = {} as Record<string, number>;
   for (const size of [5, 64, 128]) {
     const { creation, pollId, registrationOf, ballotOf } = await createPoll(polls, size, size - 1);
     gas[`pollCreate${size}`] = await gasOf(Promise.resolve(creation));

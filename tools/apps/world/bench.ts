@@ -11,7 +11,8 @@ import { gasOf, type GasReport } from "../../bench/receipts";
 async function worldGas(): Promise<GasReport> {
   const fixture = await deployWorld();
   const { cos, alice, bob } = fixture;
-  const [world, price] = [fixture.world.connect(bob), parseEther("100")];
+  const world = fixture.world.connect(bob);
+  const price = parseEther("100");
   const paid = async (send: () => Parameters<typeof gasOf>[0]): Promise<number> => {
     await cos.connect(bob).approve(world, price);
     return gasOf(send());

@@ -97,7 +97,8 @@ class Attacker {
   }
 
   private open(): TLSSocket {
-    const [port, source] = [Number(new URL(this.orders.origin).port), { localAddress: this.nextAddress() }];
+    const port = Number(new URL(this.orders.origin).port);
+    const source = { localAddress: this.nextAddress() };
     return connect({ host: "127.0.0.1", port, ...TLS, ...source }).on("error", ({ code }: NodeJS.ErrnoException) =>
       this.count(`${code}`),
     );
@@ -142,7 +143,8 @@ export const ATTACKS = {
   /** Deeply nested JSON: 284 kB at three routes ten times per second, and a flood of bodies that the proxy lets pass. */
   nestedJson(attacker) {
     for (const path of ["/rollup/transactions", "/rpc", "/sponsor/accounts"]) {
-      const [large, small] = [attacker.request(path, {}, nested(49)), attacker.request(path, {}, nested(2))];
+      const large = attacker.request(path, {}, nested(49));
+      const small = attacker.request(path, {}, nested(2));
       setInterval(() => attacker.once(large), 100);
       gradually(70, () => attacker.flood(() => small));
     }

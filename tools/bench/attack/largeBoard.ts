@@ -21,8 +21,12 @@ export async function publishLargeBoard(site: string, folder: string): Promise<L
   const board = Buffer.from(randomBytes((MAX_BYTES.board * 3) / 4).toString("base64"));
   const rules = { deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: SAMPLE_CALL_GAS.TicTacToe };
   const game = {
-    ...{ name: "Heavy", line: "Has the largest board.", tables: [{ seats: 2, moves: 9 }] },
-    ...{ contract: "rules.json", picture: "picture.png", board: "board.html" },
+    name: "Heavy",
+    line: "Has the largest board.",
+    tables: [{ seats: 2, moves: 9 }],
+    contract: "rules.json",
+    picture: "picture.png",
+    board: "board.html",
   };
   mkdirSync(folder, { recursive: true });
   copyFileSync(join(__dirname, "../../../sdk/template/picture.png"), join(folder, game.picture));

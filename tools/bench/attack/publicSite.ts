@@ -20,13 +20,21 @@ export type PublicSite = Awaited<ReturnType<typeof startPublicSite>>;
  * @param stops Receives a function for each part that was started. Call them in reverse order.
  */
 export async function startPublicSite(folder: string, stops: (() => Promise<void>)[]) {
-  const [port, sitePort, { certificate, ca }] = [await freePort(), await freePort(), selfSignedCertificate(folder)];
+  const port = await freePort();
+  const sitePort = await freePort();
+  const { certificate, ca } = selfSignedCertificate(folder);
   // The sequencer's process inherits this variable, so that its probe trusts the proxy.
   process.env.NODE_EXTRA_CA_CERTS = ca;
   const origins = { origin: `https://localhost:${port}`, filesOrigin: `https://127.0.0.1:${port}` };
   const options = {
-    ...{ ...origins, directory: join(folder, "network"), sitePort, onProgress: (line: string) => console.log(line) },
-    ...{ operators: 4, blockTime: LOCAL.chains.blockSeconds, shopkeeper: Wallet.createRandom().address, identity: {} },
+    ...origins,
+    directory: join(folder, "network"),
+    sitePort,
+    onProgress: (line: string) => console.log(line),
+    operators: 4,
+    blockTime: LOCAL.chains.blockSeconds,
+    shopkeeper: Wallet.createRandom().address,
+    identity: {},
   };
   const chains = await deployLocalNetwork(options);
   stops.push(() => chains.stop());
@@ -41,7 +49,12 @@ export async function startPublicSite(folder: string, stops: (() => Promise<void
   await site.ready();
   const board = await publishLargeBoard(site.url, join(folder, "game"));
   return {
-    ...{ ...origins, tokenSecret, config, board, ca: readFileSync(ca, "utf8"), direct: site },
+    ...origins,
+    tokenSecret,
+    config,
+    board,
+    ca: readFileSync(ca, "utf8"),
+    direct: site,
     /** Returns the process IDs of the proxy and of the site's services. */
     async processes(): Promise<Readonly<Record<string, number | undefined>>> {
       const { services } = (await (await fetch(`${urlOf(config.monitor)}/ready`)).json()) as SiteReport;

@@ -32,7 +32,8 @@ export interface GameOutcome {
 
 /** Opens an account that has the test network's gift, with a session key that can wager. */
 export async function signIn(server: Server) {
-  const [{ address, privateKey }, store] = [Wallet.createRandom(), memoryKeyStore()];
+  const { address, privateKey } = Wallet.createRandom();
+  const store = memoryKeyStore();
   const network = await ask<ReadyNetwork>(server, "/network");
   const player = await enter(
     server,
@@ -64,7 +65,8 @@ export async function sitDown(opponent: Player, honest: Player): Promise<() => P
     for (const move of CELLS.opponent) {
       await delay(THINK_MS);
       if (isOver()) break;
-      const [began, before] = [performance.now(), honestNonce()];
+      const began = performance.now();
+      const before = honestNonce();
       const rejection = await theirs.play({ move });
       if (rejection !== undefined) throw new Error(`the opponent could not move: ${rejection}`);
       await until("the honest player's move", async () => isOver() || honestNonce() !== before, GAME_MS);

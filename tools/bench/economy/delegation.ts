@@ -95,8 +95,9 @@ export async function delegationGas(): Promise<GasReport> {
   gas.settle21First = await settle(activeSet, activeSet[0]!);
   gas.settle21 = await settle(activeSet, activeSet[0]!);
   // Add the maximum number of validators that have left the active set. Each is settled for the first time.
-  for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS))
+  for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS)) {
     await updateActiveSet({ signer: wallet, address: wallet.address }, undefined);
+  }
   gas.settle21AndDeparted = await settle(all, activeSet[0]!);
   return gas;
 }

@@ -79,7 +79,8 @@ async function nodeCurves(): Promise<GasReport> {
     for (let index = 0; index < 2; ++index) await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
     await time.increase(10);
     await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
-    const [first, second] = [await pool.endOf(2), await pool.endOf(3)];
+    const first = await pool.endOf(2);
+    const second = await pool.endOf(3);
     await crowd(pool, size);
     await time.setNextBlockTimestamp(first);
     await pool.connect(alice).claim(1, receiver());

@@ -6,7 +6,8 @@ import { headerHash } from "../../../protocol/proofs/blockHeader";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { useFastKeccak } from "../../../runtime/fastKeccak";
 
-export const [SOURCE, TARGET] = [31_337, 31_338];
+export const SOURCE = 31_337;
+export const TARGET = 31_338;
 export const GATEWAY_ADDRESS = `0x${"6a".repeat(20)}`;
 /**
  * Number of messages per block. Each block also has one delivery event and one acknowledgment event for those messages.
@@ -25,12 +26,12 @@ const ADDRESSES = Array.from({ length: SENDERS }, (_, index) => transactionOf(-i
 export const senderOf = (seq: number): string => ADDRESSES[seq % SENDERS] as string;
 
 const SENT = GATEWAY.dynamic.encodeEventLog("MessageSent", [
-  ...[
-    ZeroHash,
-    interoperableAddress(BigInt(SOURCE), `0x${SOMEBODY}`),
-    interoperableAddress(BigInt(TARGET), GATEWAY_ADDRESS),
-  ],
-  ...[`0x${"77".repeat(52)}`, 0, []],
+  ZeroHash,
+  interoperableAddress(BigInt(SOURCE), `0x${SOMEBODY}`),
+  interoperableAddress(BigInt(TARGET), GATEWAY_ADDRESS),
+  `0x${"77".repeat(52)}`,
+  0,
+  [],
 ]);
 const DELIVERED = GATEWAY.dynamic.encodeEventLog("BatchDelivered", [SOURCE, 0, 0, 0, `0x${SOMEBODY}`]);
 const RECORDED = GATEWAY.dynamic.encodeEventLog("ResultRecorded", [TARGET, 0, 0, 0, `0x${SOMEBODY}`]);
@@ -70,14 +71,16 @@ function headerOf(block: number): object {
         ZeroHash,
       ]),
     ),
-    ...{ miner: GATEWAY_ADDRESS, logsBloom: `0x${hex(0, 512)}`, extraData: "0x", nonce: `0x${hex(0, 16)}` },
-    ...{
-      difficulty: "0x0",
-      gasLimit: "0x0",
-      gasUsed: "0x0",
-      number: `0x${hex(block)}`,
-      timestamp: `0x${hex(timeOf(block))}`,
-    },
+    miner: GATEWAY_ADDRESS,
+    logsBloom: `0x${hex(0, 512)}`,
+    extraData: "0x",
+    nonce: `0x${hex(0, 16)}`,
+
+    difficulty: "0x0",
+    gasLimit: "0x0",
+    gasUsed: "0x0",
+    number: `0x${hex(block)}`,
+    timestamp: `0x${hex(timeOf(block))}`,
   };
   return { ...header, hash: headerHash(header) };
 }
@@ -90,7 +93,8 @@ export async function serveChains(blocks: number): Promise<{ readonly url: strin
   app.post<{ Params: { chainId: string }; Body: { id: number; method: string; params: unknown[] } }>(
     "/:chainId",
     async ({ params, body }) => {
-      const [chainId, { id, method }] = [Number(params.chainId), body];
+      const chainId = Number(params.chainId);
+      const { id, method } = body;
       if (method === "eth_chainId") return { id, result: `0x${hex(chainId)}` };
       if (method === "eth_getBlockByNumber") return { id, result: headerOf(numberOf(body.params[0])) };
       const { fromBlock, toBlock } = body.params[0] as Record<string, string>;

@@ -22,7 +22,8 @@ const RETENTION = { replayDays: 8, layer2Days: 30 };
  * transfer. It includes the data for replays.
  */
 export async function bytesPerTransfer(folder: string): Promise<number> {
-  const [poster, { ledger }] = [await makeAccounts(ACCOUNTS, ACCOUNTS), await makeAccounts(ACCOUNTS, ACCOUNTS)];
+  const poster = await makeAccounts(ACCOUNTS, ACCOUNTS);
+  const { ledger } = await makeAccounts(ACCOUNTS, ACCOUNTS);
   const { digests } = poster;
   const crypto = new KnownSigners(poster.crypto);
   const context = contextOf(crypto, digests);
@@ -39,7 +40,9 @@ export async function bytesPerTransfer(folder: string): Promise<number> {
   const file = join(folder, "transfers.sqlite");
   const store = await IndexerStore.open({ sqlite: file }, "", fail);
   const readers = {
-    ...{ crypto, view: { address: `0x${"c0".repeat(20)}` }, domain: async () => ({ digests }) },
+    crypto,
+    view: { address: `0x${"c0".repeat(20)}` },
+    domain: async () => ({ digests }),
     rules: { ofFollower: { execute: () => fail("a transfer asked for rules") } },
   };
   const blobProver = { prove: () => fail("no batch has blobs") };

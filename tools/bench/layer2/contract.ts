@@ -62,7 +62,8 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
 async function queuePrices(): Promise<Curve> {
   const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners()));
   const { rollup, stranger } = layer2.fixture;
-  const [floor, peak] = [localRollup(ZeroAddress, undefined).l1QueueGasPrice, await rollup.PEAK_L1_QUEUE_GAS_PRICE()];
+  const floor = localRollup(ZeroAddress, undefined).l1QueueGasPrice;
+  const peak = await rollup.PEAK_L1_QUEUE_GAS_PRICE();
   await rollup.setL1QueueGasPrice(floor);
   const hours: bigint[] = [];
   // Type 0 represents bytes that do not decode as a transaction.

@@ -81,12 +81,17 @@ async function configOf(fixture: RollupFixture, endpoint: string, port: number, 
   const chain = { deployment, rpcUrls: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
   const sequencer = {
     // The benchmark has launched the rollup with the same key.
-    ...{ directory: "log", mode, perClient: 1_000_000, takeOver: true },
+    directory: "log",
+    mode,
+    perClient: 1_000_000,
+    takeOver: true,
     batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
     quotas: { signerPercent: 1_000, ipPercent: 1_000, dailyGas: Number.MAX_SAFE_INTEGER },
   };
   return stringify({
-    ...{ operator: "sequencer", roles: { sequencer: true }, send: true },
+    operator: "sequencer",
+    roles: { sequencer: true },
+    send: true,
     chains: [{ name: "here", ...chain }],
     rollup: { sequencer },
     sender: { privateKey: accountOf(1).privateKey },

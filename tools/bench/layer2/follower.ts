@@ -95,7 +95,8 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   }
   await Promise.all([recovery.close(), file.close()]);
   const transfers = WINDOWS * BATCHES_IN_WINDOW * SEGMENTS * IN_SEGMENT;
-  const [afterTwo, afterTen] = [used[1] as number, used[WINDOWS - 1] as number];
+  const afterTwo = used[1] as number;
+  const afterTen = used[WINDOWS - 1] as number;
   return {
     followerMemory: { accounts: ACCOUNTS, transfers, afterTwo, afterTen },
     memoryGrowth: Number((afterTen / afterTwo - 1).toFixed(3)),

@@ -57,7 +57,10 @@ async function batchMs(): Promise<number> {
       startBlock: fixture.beginning.blockNumber,
       pollMs: 1,
       reader: new EndpointQuorum({ chainId: BigInt(CHAIN_ID), endpoints: [node.url], quorum: 1, finality: "latest" }),
-      ...{ store, blobProver, clock: systemClock, peers: () => [] },
+      store,
+      blobProver,
+      clock: systemClock,
+      peers: () => [],
       crypto: await createLedgerCrypto(),
       emit: (event) => {
         if (event.kind === "failed") throw new Error("the follower failed", { cause: event.error });

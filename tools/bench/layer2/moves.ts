@@ -40,18 +40,23 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
   });
   const opened = Array.from({ length: sessions }, (_, session) =>
     ledger.append({
-      ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: MOVE_SECONDS },
-      ...{
-        lifeSeconds: 100 * MOVE_SECONDS,
-        deadline: 2n * time,
-        endsBy: 2n * time,
-        items: [],
-        startBy: time,
-        extensions: 0,
-        guests: new Uint8Array(),
-        opening: BigInt(session),
-        state,
-      },
+      kind: "Session",
+      game,
+      stake: 0n,
+      players: 2,
+      joined: 2,
+      phase: RUNNING,
+      moveSeconds: MOVE_SECONDS,
+
+      lifeSeconds: 100 * MOVE_SECONDS,
+      deadline: 2n * time,
+      endsBy: 2n * time,
+      items: [],
+      startBy: time,
+      extensions: 0,
+      guests: new Uint8Array(),
+      opening: BigInt(session),
+      state,
       seats: [4 * session + 2, 4 * session + 4].map((balance) => ({ ...FREE_SEAT, balance })),
     }),
   );

@@ -159,7 +159,8 @@ async function moveMs(evm: RulesEvm): Promise<number> {
  */
 export async function rulesRates(): Promise<Record<string, unknown>> {
   const evm = await createRulesEvm();
-  const [worst, { rulesLoadMs, gasPerSecond }] = [worstLoop(evm), firstCall(evm)];
+  const worst = worstLoop(evm);
+  const { rulesLoadMs, gasPerSecond } = firstCall(evm);
   const isFirstWorst = gasPerSecond < worst.rulesWorstGasPerSecond;
   const first = isFirstWorst && { rulesWorst: "JUMPDEST in a first call", rulesWorstGasPerSecond: gasPerSecond };
   return { ...worst, ...first, rulesLoadMs, rulesMoveMs: await moveMs(evm) };

@@ -37,7 +37,8 @@ export class SignersAhead {
       const signed = readSigned(reader);
       if (signed === undefined) break;
       const { transaction, signature } = signed;
-      const [signing, leafContext] = [signingOf(leaves, transaction), leafContextOf(leaves, transaction)];
+      const signing = signingOf(leaves, transaction);
+      const leafContext = leafContextOf(leaves, transaction);
       if (signature === undefined || signing === undefined || leafContext === undefined) continue;
       const { holder, owner, counter } = signing;
       const predicted = this.nonces.get(counter) ?? 0n;

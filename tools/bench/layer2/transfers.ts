@@ -96,7 +96,8 @@ export function transferSegments(
   { ledger, digests, secrets, owners, sign }: Awaited<ReturnType<typeof makeAccounts>>,
   signers?: KnownSigners,
 ): () => Uint8Array {
-  const [accounts, senders] = [(ledger.nextLeaf - 1) / 2, secrets.length];
+  const accounts = (ledger.nextLeaf - 1) / 2;
+  const senders = secrets.length;
   const nonces = new Map<number, bigint>();
   let state = 1;
   const below = (limit: number): number => {

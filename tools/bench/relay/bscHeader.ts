@@ -18,11 +18,21 @@ function votedHeaders(): readonly RpcHeader[] {
   let parent: VotedBlock | undefined;
   for (let number = 0; number < HEADERS; number++) {
     const header: RpcHeader = {
-      ...{ number: toQuantity(number), timestamp: toQuantity(1_700_000_000 + number), hash: id(`block ${number}`) },
-      ...{ parentHash: parent?.hash ?? ZeroHash, miner: minerFor({ first: 0, count: VALIDATORS, offline: 0 }) },
-      ...{ sha3Uncles: ZeroHash, stateRoot: ZeroHash, transactionsRoot: ZeroHash, receiptsRoot: ZeroHash },
-      ...{ logsBloom: `0x${"00".repeat(256)}`, difficulty: "0x2", gasLimit: "0x0", gasUsed: "0x0" },
-      ...{ nonce: "0x0000000000000000", baseFeePerGas: "0x0" },
+      number: toQuantity(number),
+      timestamp: toQuantity(1_700_000_000 + number),
+      hash: id(`block ${number}`),
+      parentHash: parent?.hash ?? ZeroHash,
+      miner: minerFor({ first: 0, count: VALIDATORS, offline: 0 }),
+      sha3Uncles: ZeroHash,
+      stateRoot: ZeroHash,
+      transactionsRoot: ZeroHash,
+      receiptsRoot: ZeroHash,
+      logsBloom: `0x${"00".repeat(256)}`,
+      difficulty: "0x2",
+      gasLimit: "0x0",
+      gasUsed: "0x0",
+      nonce: "0x0000000000000000",
+      baseFeePerGas: "0x0",
     };
     parent = voteOn(header, parent, rules);
     const { hash, extraData, mixHash } = parent;

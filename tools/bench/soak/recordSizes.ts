@@ -35,7 +35,10 @@ export async function recordSizes() {
       store.rollup.collect(rollup, signed({ batchHash: random(32), number, epoch: 1n })),
     ),
     message: await bytesOf(async ({ blocks, attestations }, seq) => {
-      const [acc, leaf, transactionHash, resAcc] = [random(32), random(32), random(32), random(32)];
+      const acc = random(32);
+      const leaf = random(32);
+      const transactionHash = random(32);
+      const resAcc = random(32);
       const header = { source: 56n, sourceBlock: seq, epoch: 1n, toSeq: seq, acc, ackSeq: 0n, resAcc };
       const message = { seq, packed: random(MESSAGE_BYTES), leaf, acc, block: seq, transactionHash };
       await blocks.record(lane, { cursor: seq, messages: [message], results: [], header });

@@ -38,7 +38,8 @@ export async function rollupTraffic({ home, sequencerUrl }: LocalNetwork): Promi
   const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
   const api = new SequencerApi(sequencerUrl, fetch);
-  const [payer, receiver] = [Wallet.createRandom(), Wallet.createRandom().address];
+  const payer = Wallet.createRandom();
+  const receiver = Wallet.createRandom().address;
   const deposit = async (balance: number): Promise<void> => {
     const entry = await client.deposit(home.account(ACCOUNTS.faucet), ASSET.BNB, DEPOSIT, payer.address, balance);
     await until("the deposit", async () => (await api.info()).pending.queue > entry);

@@ -55,8 +55,9 @@ async function submitAll(
     const results = await api.submit(signed);
     const rejection = results.find((result) => !("status" in result));
     if (rejection === undefined) return results as readonly Receipt[];
-    if (attempt === ATTEMPTS || !TEMPORARY_REJECTIONS.includes(rejection.error ?? ""))
+    if (attempt === ATTEMPTS || !TEMPORARY_REJECTIONS.includes(rejection.error ?? "")) {
       throw new Error(`the sequencer rejected a transaction of the setup with ${rejection.error}`);
+    }
     await delay(RETRY_MS);
   }
 }

@@ -73,13 +73,15 @@ class ThinSeat implements Seat {
 
   private receive(message: Message): void {
     const error = message.error ?? message.results?.[0]?.error;
-    if (error !== undefined)
+    if (error !== undefined) {
       throw new Error(`the sequencer rejected a request after ${this.moves} moves with ${error}`);
+    }
     const before = this.moves;
     for (const { move, session, finished } of [...(message.events ?? []), message]) {
       const nonces = move?.nonces ?? session?.players.map(({ nonce }) => nonce);
-      if (nonces !== undefined)
+      if (nonces !== undefined) {
         this.moves = nonces.reduce((sum, nonce) => sum + Number(nonce), -Number(progressOf(this.session.players)));
+      }
       if (finished === undefined) continue;
       this.moves = CELLS.length;
       this.isPaid = true;

@@ -108,7 +108,8 @@ export class Burners {
     const paid = async (own: SequencerApi): Promise<Opened> => {
       const wallet = Wallet.createRandom();
       const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
-      const [index, balance] = [leaves[0] as number, leaves[1] as number];
+      const index = leaves[0] as number;
+      const balance = leaves[1] as number;
       const signer = await walletSigner(wallet, domain);
       return { api: own, signer, account: new L2Account(own, index, signer), balance };
     };

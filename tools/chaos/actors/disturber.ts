@@ -381,8 +381,9 @@ export class Disturber {
     const replaced = new Map<string, string[]>();
     for (let number = head - depth + 1; number <= head; number++) {
       const { miner, transactions } = await blockAt(number);
-      if (rosterOf(miner).offline !== OFFLINE_VALIDATORS)
+      if (rosterOf(miner).offline !== OFFLINE_VALIDATORS) {
         throw new Error(`cannot reorg block ${number}, because it has validator votes and may be final`);
+      }
       for (const { from, hash } of transactions) {
         replaced.set(from, [
           ...(replaced.get(from) ?? []),

@@ -38,8 +38,11 @@ const PAIRS = 4;
 /** The tic-tac-toe cells in the order in which the players mark them. The game ends in a draw. */
 const DRAW = [0, 1, 2, 4, 3, 5, 7, 6, 8];
 const TERMS = {
-  ...{ stake: parseEther("0.001"), players: 2, setup: new Uint8Array() },
-  ...{ moveSeconds: MIN_MOVE_SECONDS, lifeSeconds: MIN_MOVES_IN_LIFE * MIN_MOVE_SECONDS },
+  stake: parseEther("0.001"),
+  players: 2,
+  setup: new Uint8Array(),
+  moveSeconds: MIN_MOVE_SECONDS,
+  lifeSeconds: MIN_MOVES_IN_LIFE * MIN_MOVE_SECONDS,
 };
 const FUNDS = parseEther("1");
 const START_SECONDS = 3_600;
@@ -139,10 +142,11 @@ export class Duelists {
     if (next === undefined) await accountOf(pair, 0).settle(table);
     else if (now() >= Number(table.deadline) - TERMS.moveSeconds + THINK_SECONDS) {
       // If the deadline has passed, the opponent claims the timeout before the late move is sent.
-      if (this.isOverdue(table))
+      if (this.isOverdue(table)) {
         await accountOf(pair, 1 - next.player)
           .timeOut(table)
           .catch(() => undefined);
+      }
       await accountOf(pair, next.player).play(table, next.player, next.move);
     }
     return false;

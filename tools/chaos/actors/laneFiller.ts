@@ -61,7 +61,8 @@ export class LaneFiller {
     stranger: Stranger,
   ): Promise<LaneFiller> {
     const sideOf = async (chain: LocalChain, actor: Actor): Promise<LaneEnd> => {
-      const [burst, recipient] = [await deployMock(chain, "BurstSenderMock"), await deployMock(chain, "RecipientMock")];
+      const burst = await deployMock(chain, "BurstSenderMock");
+      const recipient = await deployMock(chain, "RecipientMock");
       return { chain, actor, burst, recipient: await recipient.getAddress() };
     };
     const sides = await Promise.all([sideOf(home, actors.home), sideOf(remote, actors.remote)]);
@@ -106,8 +107,9 @@ export class LaneFiller {
    */
   private async leaveResults(signal: AbortSignal): Promise<void> {
     const { home, remote } = this;
-    for (let sent = 0; sent < RESULTS; sent += SINGLES)
+    for (let sent = 0; sent < RESULTS; sent += SINGLES) {
       await this.orPause(this.send(remote, home, SINGLES, signal), signal);
+    }
     const { outSeq } = await remote.chain.deployment.gateway.laneState(home.chain.node.chainId);
     await this.stranger.deliver(remote.chain, home.chain, outSeq, signal);
   }
@@ -155,7 +157,8 @@ export class LaneFiller {
 
   private async isFull(): Promise<boolean> {
     const { home, remote } = this;
-    let [messages, results] = [0n, 0n];
+    let messages = 0n;
+    let results = 0n;
     for (const [from, to] of [
       [home.chain, remote.chain],
       [remote.chain, home.chain],

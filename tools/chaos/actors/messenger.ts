@@ -13,7 +13,8 @@ const PACE_MS = 900;
 const MAX_CONCURRENT = 5;
 const RECLAIM_LOOK_MS = 4_000;
 /** Values for the first byte of a payload, which determines whether the receiver accepts the message or reverts. */
-const [ACCEPT, REVERT] = [0, 1];
+const ACCEPT = 0;
+const REVERT = 1;
 const PAYLOAD_BYTES = 24;
 
 /** One contract per chain that receives plain messages and counts the executions of each. */
@@ -54,8 +55,9 @@ export class Messenger {
       try {
         const actor = from === this.network.home ? this.actors.home : this.actors.remote;
         const calls: Call[] = [];
-        for (let left = 1 + random.below(MAX_CONCURRENT); left > 0; left--)
+        for (let left = 1 + random.below(MAX_CONCURRENT); left > 0; left--) {
           calls.push(await this.message(from, to, random));
+        }
         await actor.sendAll(calls, signal);
       } catch {
         this.rejected += 1;

@@ -65,8 +65,9 @@ export function auditLedger(facts: LedgerFacts): readonly string[] {
     if (late !== undefined) problems.push(`player ${late} moved in time, and lost table ${table} in batch ${batch}`);
   }
   const leaves = facts.differentLeaves;
-  if (leaves.length > 0)
+  if (leaves.length > 0) {
     problems.push(`the sequencer has ${leaves.length} leaves otherwise: ${leaves.slice(0, 5).join()}`);
+  }
   if (facts.queue !== facts.queueLength) problems.push(`${facts.queue} of ${facts.queueLength} entries were consumed`);
   if (facts.inLeaves !== facts.held) problems.push(`the vault holds ${facts.held}, and layer 2 has ${facts.inLeaves}`);
   if (facts.paidIn - facts.paidOut !== facts.held) {

@@ -23,7 +23,8 @@ const FAILED_FINAL = 4n;
  */
 export async function readAccumulators(source: LocalChain, target: LocalChain): Promise<readonly string[]> {
   const lane = await laneBetween(source, target);
-  let [acc, resAcc] = [messageSeed(lane), resultSeed(opposite(lane))];
+  let acc = messageSeed(lane);
+  let resAcc = resultSeed(opposite(lane));
   const found = [acc, resAcc];
   for (const event of await laneHistory(source, lane)) {
     if (event.kind === "message") found.push((acc = extend(acc, messageLeaf(event.message))));
@@ -45,7 +46,8 @@ export async function readLane(
   { home }: LocalNetwork,
   receivers: Receivers,
 ): Promise<LaneFacts> {
-  const [from, to] = [source.deployment.gateway, target.deployment.gateway];
+  const from = source.deployment.gateway;
+  const to = target.deployment.gateway;
   const ids = { source: BigInt(source.node.chainId), target: BigInt(target.node.chainId) };
   const receiver = target === home ? receivers.home : receivers.remote;
   const receiverAddress = await receiver.getAddress();

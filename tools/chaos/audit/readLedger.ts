@@ -38,8 +38,9 @@ export async function readLedger(
   );
   const [beginning] = logs;
   const block = beginning && (await provider.getBlock(beginning.blockNumber));
-  if (beginning === undefined || block === null || block === undefined)
+  if (beginning === undefined || block === null || block === undefined) {
     throw new Error("cannot audit layer 2, because the rollup's first log or the block that contains it was not found");
+  }
   const first = firstBatch({ number: BigInt(block.number), timestamp: BigInt(block.timestamp) });
   const digests = new TransactionDigests(crypto, getBytes(await rollup.domainSeparator()));
   const rules = new RulesBookExecutor(new RuleBook(provider));
@@ -84,8 +85,9 @@ export async function readLedger(
       if ((leaf?.kind !== "Session" && leaf?.kind !== "FinishedSession") || duels.has(leaf.opening)) continue;
       if (leaf.moveSeconds !== MIN_MOVE_SECONDS || leaf.joined < leaf.players) continue;
       const { late } = ticTacToe.read(leaf.state);
-      if (late !== undefined || leaf.kind === "FinishedSession")
+      if (late !== undefined || leaf.kind === "FinishedSession") {
         duels.set(leaf.opening, { table, batch: number, late });
+      }
     }
   }
 

@@ -78,8 +78,9 @@ export class SequencerPair {
     onBegin(leader.name);
     if (by === "halt") leader.signal("SIGSTOP");
     else await supervisor.kill(leader);
-    if (await poll(TAKEOVER_MS, deps, async () => (await this.ask(standby))?.role === "leader"))
+    if (await poll(TAKEOVER_MS, deps, async () => (await this.ask(standby))?.role === "leader")) {
       this.takeovers[by] += 1;
+    }
     if (by === "halt") leader.signal("SIGCONT");
     else if (!signal.aborted) await supervisor.start(leader);
   }

@@ -31,7 +31,9 @@ export async function startSharedLog(leaderPort: number): Promise<SharedLog> {
   const unused = { port: await freePort(), webServers: [at(await freePort())], tokenSecret };
   const proxy = await startHaproxy({ sequencers: ports.map(at), leader: at(leaderPort), ...unused });
   return {
-    ...{ postgres: database.urlOf(DATABASE), url: `http://${at(leaderPort)}`, ports },
+    postgres: database.urlOf(DATABASE),
+    url: `http://${at(leaderPort)}`,
+    ports,
     stop: async () => void (await Promise.all([proxy.stop(), database.stop()])),
   };
 }

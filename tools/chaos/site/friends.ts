@@ -21,7 +21,8 @@ export async function friends({ network, promises, signal }: Visit): Promise<Ste
     signal.addEventListener("abort", device.close);
     return device;
   };
-  const [ann, bob] = [await open(), await open()];
+  const ann = await open();
+  const bob = await open();
   for (const { account, chat, sign } of [ann, bob]) {
     await requestAccount(serverFor(network, VISITOR), account);
     await chat.bind(sign);

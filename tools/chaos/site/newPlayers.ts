@@ -55,7 +55,8 @@ export function guests(visit: Visit): Step {
   let turn = 0;
   return async () => {
     const visitor = turn++ % IP_COUNT;
-    const [line, server] = [lines[visitor] as string[], servers[visitor] as Server];
+    const line = lines[visitor] as string[];
+    const server = servers[visitor] as Server;
     const player = line.at(-1) as string;
     await Promise.any([requestFunds(server, player), requestFunds(server, player)]).catch((error: AggregateError) => {
       throw error.errors[0];
@@ -70,8 +71,10 @@ export function guests(visit: Visit): Step {
  * sequencer is down, the sponsor must force the transaction's inclusion.
  */
 export async function leaver({ network, promises }: Visit): Promise<Step> {
-  const [wallet, server] = [Wallet.createRandom(), serverFor(network, IP_COUNT)];
-  const [api, receiver] = [apiOf(server), getBytes(wallet.address)];
+  const wallet = Wallet.createRandom();
+  const server = serverFor(network, IP_COUNT);
+  const api = apiOf(server);
+  const receiver = getBytes(wallet.address);
   await requestFunds(server, wallet.address);
   const balance = async () => (await api.accountsOf(wallet.address.toLowerCase()))[0]!.balances[0]!;
   const { chains, rollup } = network.site;

@@ -29,7 +29,9 @@ export function studio({ network, promises, signal }: Visit, developer: Actor, g
   };
   return async () => {
     const bytes = randomBytes(BOARD_BYTES);
-    const [board, picture, tables] = [fileIdOf(bytes), fileIdOf(PICTURE), [{ seats: 2, moves: 9 }]];
+    const board = fileIdOf(bytes);
+    const picture = fileIdOf(PICTURE);
+    const tables = [{ seats: 2, moves: 9 }];
     const texts = { name: "Furnace", line: "Burns gas" };
     const manifest = Buffer.from(JSON.stringify({ ...texts, board, picture, tables, redirects: [REDIRECT] }));
     const data = GAME_REGISTRY.encodeFunctionData("setMetadata", [game, `ipfs://${fileIdOf(manifest).cid}`]);
@@ -52,12 +54,17 @@ export async function players({ network, promises }: Visit, game: number): Promi
   const keys = async () => JSON.stringify(await ask(serverFor(network, 0), "/identity/jwks"));
   promises.add("key", "of identity", await keys(), keys);
   const query = `${new URLSearchParams({
-    ...{ client_id: `${game}`, redirect_uri: REDIRECT, response_type: "code", scope: "openid" },
-    ...{ code_challenge_method: "S256", code_challenge: randomBytes(32).toString("base64url") },
+    client_id: `${game}`,
+    redirect_uri: REDIRECT,
+    response_type: "code",
+    scope: "openid",
+    code_challenge_method: "S256",
+    code_challenge: randomBytes(32).toString("base64url"),
   })}`;
   let visitor = 0;
   return async () => {
-    const [player, server] = [Wallet.createRandom(), serverFor(network, visitor++)];
+    const player = Wallet.createRandom();
+    const server = serverFor(network, visitor++);
     const sign = async (request?: string): Promise<Proof> => {
       const { nonce, issuedAt } = await ask<Greeting>(server, "/identity/challenge", {});
       const fields = { address: player.address, nonce, issuedAt };

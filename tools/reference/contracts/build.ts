@@ -64,7 +64,8 @@ export function buildOf(root: string): Build {
   const units = Object.values(output.sources).flatMap(({ ast }) => (isOurs(ast.absolutePath) ? [ast] : []));
   const contracts = units.flatMap((unit) =>
     Array.from(findAll("ContractDefinition", unit), (node): Compiled => {
-      const [name, source] = [node.name, unit.absolutePath];
+      const name = node.name;
+      const source = unit.absolutePath;
       const abi = output.contracts[source]?.[name]?.abi ?? [];
       const isWhole = node.contractKind !== "interface" && !node.abstract;
       const isDeployed = isWhole && abi.some(({ type }) => type === "function");

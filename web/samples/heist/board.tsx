@@ -26,13 +26,16 @@ function sidesOf({ players }: HeistView, table: BoardTable): Sides {
 
 function Board(props: Props) {
   const { table, view, seen } = props;
-  const [round, sides] = [roundOf(view), sidesOf(view, table)];
+  const round = roundOf(view);
+  const sides = sidesOf(view, table);
   const [near, far] = sides;
   // A round is revealed only if the board has just seen it being played, not after a reload or a jump in a replay.
   const played = useMemo(() => seen.slice(-2).find((each) => roundOf(each) === round - 1), [round]);
-  const [isRevealing, isCounting] = [useIsRecent(played, REVEAL_MS.end), useIsRecent(played, REVEAL_MS.score)];
+  const isRevealing = useIsRecent(played, REVEAL_MS.end);
+  const isCounting = useIsRecent(played, REVEAL_MS.score);
   const showsDuel = isRevealing || (table.shares !== null && view.late.length === 0);
-  const [taker, scored] = [takerOf(sides), sidesOf(isCounting && played ? played : view, table)];
+  const taker = takerOf(sides);
+  const scored = sidesOf(isCounting && played ? played : view, table);
   const sent = near.commitment === undefined ? undefined : table.note?.[PLACE_AT];
   useSounds(sent !== undefined, { card: 0 });
   const isSetback = taker === undefined || (taker === far && table.seat !== null);
@@ -93,7 +96,8 @@ const Purse = ({ table, side: { seat, score } }: { readonly table: BoardTable; r
 
 /** The thieves that another player has left. */
 function Crew({ table, side }: { readonly table: BoardTable; readonly side: Side }) {
-  const [name, left] = [nameOf(side.seat, table), side.thieves.map((place) => strengthsOf(side)[place]).join(", ")];
+  const name = nameOf(side.seat, table);
+  const left = side.thieves.map((place) => strengthsOf(side)[place]).join(", ");
   return (
     <div class="crew" role="img" aria-label={say(`${name}, thieves left: ${left}`, `${name}剩余的盗贼：${left}`)}>
       {strengthsOf(side).map((strength, place) =>

@@ -25,7 +25,8 @@ export const coins = (count: number): string => say(count === 1 ? "1 coin" : `${
 
 /** Describes the last round, such as "7 vs. 5: you win." */
 function duelOf(table: BoardTable, sides: Sides): string {
-  const [taker, duel] = [takerOf(sides), sides.map(({ last }) => last).join(say(" vs. ", " 对 "))];
+  const taker = takerOf(sides);
+  const duel = sides.map(({ last }) => last).join(say(" vs. ", " 对 "));
   if (taker === undefined) return say(`${duel}: tie.`, `${duel}，平手。`);
   const name = nameOf(taker.seat, table);
   return say(`${duel}: ${name.toLowerCase()} ${taker.seat === table.seat ? "win" : "wins"}.`, `${duel}，${name}得手。`);
@@ -36,13 +37,16 @@ function duelOf(table: BoardTable, sides: Sides): string {
  * @param loot The coins that were in the safe, or `undefined` if this board has not seen them.
  */
 export function revealPrompt(table: BoardTable, sides: Sides, loot: number | undefined): PromptProps {
-  const [title, taker] = [duelOf(table, sides), takerOf(sides)];
+  const title = duelOf(table, sides);
+  const taker = takerOf(sides);
   if (loot === undefined) return { title };
-  const [name, amount] = [taker && nameOf(taker.seat, table), coins(loot)];
-  if (taker === undefined)
+  const name = taker && nameOf(taker.seat, table);
+  const amount = coins(loot);
+  if (taker === undefined) {
     return table.shares === null
       ? { title, detail: say(`The next safe gets ${amount} more.`, `${amount}并入下一个保险箱。`) }
       : { title, detail: say("Nobody gets this safe.", "这个保险箱无人得手。") };
+  }
   const takes = taker.seat === table.seat ? "take" : "takes";
   return { title, detail: say(`${name} ${takes} ${amount}.`, `${name}拿走 ${amount}。`) };
 }
@@ -61,7 +65,8 @@ const hintFor = (round: number): string | undefined =>
 
 /** Describes the table while the players choose their thieves. */
 export function choicePrompt(table: BoardTable, view: HeistView, sides: Sides): PromptProps {
-  const [round, loot] = [roundOf(view), coins(view.loot)];
+  const round = roundOf(view);
+  const loot = coins(view.loot);
   const detail = round === 0 ? undefined : say("Last round, ", "上一轮：") + duelOf(table, sides);
   if (table.shares !== null) {
     const names = view.late.map((seat) => nameOf(seat, table)).join(say(" and ", "和"));

@@ -20,7 +20,8 @@ export const Action = ({
 
 /** The controls for a bid or a challenge. They suggest the raise that needs the fewest dice of other players. */
 export function Bidding({ view, choices, choose, own }: BiddingProps) {
-  const [{ bid, round }, total] = [view, totalOf(view)];
+  const { bid, round } = view;
+  const total = totalOf(view);
   const moment = `${round} ${bid?.quantity} ${bid?.face}`;
   const [draft, setDraft] = useState({ moment: "", face: 1, quantity: 1 });
   const minOf = (of: number): number => (bid === undefined ? 1 : bid.quantity + Number(of <= bid.face));

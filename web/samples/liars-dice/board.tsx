@@ -66,7 +66,8 @@ function useOwnDice({ table, view }: Props): readonly number[] {
 
 function Board(props: Props) {
   const { table, view } = props;
-  const [{ showdown, isCalling, isPlaying, dismiss }, own] = [useShowdown(props), useOwnDice(props)];
+  const { showdown, isCalling, isPlaying, dismiss } = useShowdown(props);
+  const own = useOwnDice(props);
   const bid = showdown ?? view.bid;
   // The roll must not wait for `own`, which is computed later. The buttons would be enabled for a moment before it.
   const roll = showdown === undefined && isPlaying && view.phase === "bid" ? `round ${view.round}` : undefined;
@@ -172,8 +173,9 @@ function CurrentBid({ table, view, seen, bid, isCalled }: Props & { bid: LiarsDi
 function Tray({ mode, children }: { readonly mode: string; readonly children: ComponentChildren }) {
   const tray = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (document.hasFocus() && document.activeElement === document.body)
+    if (document.hasFocus() && document.activeElement === document.body) {
       tray.current?.querySelector<HTMLElement>(".next, [aria-pressed=true]")?.focus({ preventScroll: true });
+    }
   }, [mode]);
   return (
     <div class="tray" ref={tray}>

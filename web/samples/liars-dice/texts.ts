@@ -40,15 +40,17 @@ export function showdownPrompt(table: BoardTable, { hands, quantity, face, loser
 
 /** The rule that a first game teaches at the player's turn. */
 function hintFor(view: LiarsDiceView): string | undefined {
-  const [{ bid, round }, total] = [view, totalOf(view)];
+  const { bid, round } = view;
+  const total = totalOf(view);
   if (round > 1) return undefined;
-  if (bid === undefined)
+  if (bid === undefined) {
     return round === 0
       ? say(
           `Guess how many of all ${total} dice show one face, then tap Bid.`,
           `猜全桌 ${total} 颗骰子中某个点数至少有几个，然后叫点。`,
         )
       : say("The last player with dice wins. You may bluff.", "最后还有骰子的人获胜。你可以吹牛。");
+  }
   const words = wordsFor(bid);
   return say(
     `The bid claims at least ${words} among all ${total} dice. Bid higher, or call it a lie.`,
@@ -58,11 +60,13 @@ function hintFor(view: LiarsDiceView): string | undefined {
 
 /** Describes the table outside a showdown. */
 export function biddingPrompt(table: BoardTable, view: LiarsDiceView): PromptProps {
-  const [{ phase, bid, turn }, total] = [view, totalOf(view)];
+  const { phase, bid, turn } = view;
+  const total = totalOf(view);
   if (phase === "over") return { title: say("A player resigned or ran out of time.", "有玩家认输或超时。") };
   if (phase === "show") return challengePrompt(table, turn);
   if (phase !== "bid") return { title: say("Shaking the cups…", "正在摇骰…") };
-  const [name, isOwn] = [nameOf(turn, table), turn === table.seat];
+  const name = nameOf(turn, table);
+  const isOwn = turn === table.seat;
   const own = bid ? say("Raise, or call “Liar!”", "加码，还是开？") : say("Make the first bid", "你先叫点");
   return {
     title: isOwn ? own : say(`${name} is thinking…`, `${name}正在思考…`),

@@ -22,7 +22,8 @@ interface Props {
 /** Returns how many ticks of the last shot have been shown. With reduced motion, its whole trail appears at once. */
 function useTicks({ view: { path, moves }, before }: Props): number {
   const isAnimated = before !== undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const [startedAt, [, redraw]] = [useMemo(() => performance.now(), [moves]), useState(0)];
+  const startedAt = useMemo(() => performance.now(), [moves]);
+  const [, redraw] = useState(0);
   const ticks = isAnimated ? Math.min(path.length, Math.floor((performance.now() - startedAt) / TICK_MS)) : path.length;
   useEffect(() => {
     if (ticks === path.length) return undefined;
@@ -45,7 +46,8 @@ function messageOf({ phase, strokes }: PuttView): string {
 
 /** Describes where the cup is, for a screen reader. */
 function directionsOf({ ball, cup }: PuttView): string {
-  const [right, up] = [(cup[0] - ball[0]).toFixed(1), (ball[1] - cup[1]).toFixed(1)];
+  const right = (cup[0] - ball[0]).toFixed(1);
+  const up = (ball[1] - cup[1]).toFixed(1);
   return say(
     `Course. The cup is ${up} tiles up and ${right} to the right. Aim with the arrow keys, and press Space.`,
     `球场。球洞在上方 ${up} 格、右侧 ${right} 格。用方向键瞄准，按空格键击球。`,
@@ -68,7 +70,8 @@ function Board(props: Props) {
   const trail = view.path.slice(0, useTicks(props));
   const isRolling = trail.length < view.path.length;
   const { coins, points, strokes, ball } = isRolling && before ? progressOf(before, view, trail) : view;
-  const [isSunk, message] = [!isRolling && view.phase === "sunk", isRolling ? "" : messageOf(view)];
+  const isSunk = !isRolling && view.phase === "sunk";
+  const message = isRolling ? "" : messageOf(view);
   const isHoleOver = isSunk || (!isRolling && view.phase === "missed");
   const canShoot = table.canPlay && !isRolling && !isHoleOver;
   const { aim, handlers } = useAim(canShoot && (({ angle, power }) => void table.play(shotOf(angle, power))));

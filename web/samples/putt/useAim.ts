@@ -42,10 +42,11 @@ export function useAim(shoot: ((aim: Aim) => void) | false) {
     onPointerUp: (event: PointerEvent) => event.isPrimary && release(pulled(event)),
     onPointerCancel: () => release(undefined),
     onKeyDown(event: KeyboardEvent): void {
-      const [{ angle, power }, step] = [aim ?? STRAIGHT_UP, KEYS[event.key]];
-      if (step !== undefined)
+      const { angle, power } = aim ?? STRAIGHT_UP;
+      const step = KEYS[event.key];
+      if (step !== undefined) {
         setAim({ angle: angle + (step[0] * Math.PI) / 180, power: Math.max(MIN_POWER, Math.min(1, power + step[1])) });
-      else if (event.key !== " " && event.key !== "Enter") return;
+      } else if (event.key !== " " && event.key !== "Enter") return;
       else if (!event.repeat) release({ angle, power });
       event.preventDefault();
     },

@@ -19,7 +19,8 @@ mount(ticTacToe, simpleTicTacToe, ({ table, view, choices, choose }) => (
   <>
     <div class="tic-tac-toe">
       {view.cells.map((mark, cell) => {
-        const [row, column] = [Math.floor(cell / 3) + 1, (cell % 3) + 1];
+        const row = Math.floor(cell / 3) + 1;
+        const column = (cell % 3) + 1;
         return (
           <button
             class={view.line?.includes(cell) ? "winning" : ""}

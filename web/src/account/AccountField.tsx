@@ -45,7 +45,8 @@ export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
     return () => clearTimeout(timer);
   }, [of]);
   const resolve = async (): Promise<Account> => {
-    const [typed, before] = [current(), found.value];
+    const typed = current();
+    const before = found.value;
     const shown = before.of === typed ? before.account : undefined;
     const account = await resolveAccount(site, typed, shown).catch(async (error: UserFacingError) => {
       // Show the name's new address in the field before the form can be submitted again.

@@ -21,7 +21,8 @@ interface FrameProps {
 
 /** Layout for a page that sends transactions. It also lists the connected account's pending transactions. */
 export function SiteFrame({ children, title, ...link }: FrameProps) {
-  const [site, user] = [currentSite.value, connectedAccount.value];
+  const site = currentSite.value;
+  const user = connectedAccount.value;
   return (
     <>
       <Title text={title} {...link} />

@@ -28,7 +28,8 @@ export function Devices({ user }: AccountProps) {
       {keys?.length === 0 && <p>{t("No devices are authorized to play for you.")}</p>}
       <ul class="rows">
         {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {
-          const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
+          const amount = amountText(budget, unitOf(site, asset));
+          const day = dayText(expiry);
           const revoke = async (): Promise<string> => {
             await sendOnLayer2(user, { label: t("Revoke"), account }, (client) => client.revokeKey(key));
             return t("Key revoked");

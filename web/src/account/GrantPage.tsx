@@ -30,7 +30,9 @@ export const GrantPage = () => <AccountFrame title={t("Authorize a game client")
 
 function Grant({ user }: AccountProps) {
   const { key = "", game: path = "0" } = useLocation().query;
-  const [{ value: game, failure }, typed, { site, address, review }] = [useGame(path), useSignal(""), user];
+  const { value: game, failure } = useGame(path);
+  const typed = useSignal("");
+  const { site, address, review } = user;
   if (!isAddress(key) || failure === "UNKNOWN" || game?.id === 0) return <NoSuchPage />;
   if (game === undefined) return <Skeleton />;
   const { name } = localize(game.manifest);
@@ -39,11 +41,9 @@ function Grant({ user }: AccountProps) {
     await requireWagerAllowed(address, budget);
     const expiry = await after(site.server, DAY_SECONDS);
     await review({
-      ...{
-        title: t("Authorize a client to play {name}", { name }),
-        to: key,
-        when: t("Until {time}.", { time: momentText(expiry) }),
-      },
+      title: t("Authorize a client to play {name}", { name }),
+      to: key,
+      when: t("Until {time}.", { time: momentText(expiry) }),
       leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
       warning: t(
         "Confirm only if this link came from a game client on your own device. The client can wager and lose your funds, up to the spending limit.",

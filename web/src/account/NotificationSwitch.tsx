@@ -23,7 +23,8 @@ async function requirePlayer() {
 
 /** A button that turns this browser's push notifications on or off. */
 export function NotificationSwitch() {
-  const [{ isBusy, problem, run }, tables] = [useAction(), useStanding().value?.tables ?? []];
+  const { isBusy, problem, run } = useAction();
+  const tables = useStanding().value?.tables ?? [];
   useEffect(() => void currentSubscription(), []);
   if (!canNotify) {
     return (

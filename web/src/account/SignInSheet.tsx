@@ -47,11 +47,12 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   const site = currentSite.value;
   const find = async (): Promise<void> => {
     const secret = await askPasskey(passkeyDomain());
-    if (secret === undefined)
+    if (secret === undefined) {
       throw new UserFacingError(
         "NO_SECRET",
         t("That passkey cannot unlock an account on this device. Use your recovery phrase instead."),
       );
+    }
     await signInByPasskey(secret);
   };
   const create = async (): Promise<void> => void ((await createPasskeyAccount()) || go("new words"));
@@ -97,14 +98,18 @@ export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
     number,
     number,
   ];
-  const [isWritten, one, other] = [useSignal(false), useSignal(""), useSignal("")];
+  const isWritten = useSignal(false);
+  const one = useSignal("");
+  const other = useSignal("");
   const finish = async (): Promise<void> => {
-    const [list, typed] = [words.split(" "), [one, other].map(({ value }) => value.trim().toLowerCase())];
-    if (typed[0] !== list[first] || typed[1] !== list[second])
+    const list = words.split(" ");
+    const typed = [one, other].map(({ value }) => value.trim().toLowerCase());
+    if (typed[0] !== list[first] || typed[1] !== list[second]) {
       throw new UserFacingError(
         "RECOVERY_PHRASE_MISMATCH",
         t("Those words do not match. View the recovery phrase again and check your copy."),
       );
+    }
     await signInByWords(words);
     afterwards?.();
   };

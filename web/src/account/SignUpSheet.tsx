@@ -15,7 +15,8 @@ type NameOffer = Awaited<ReturnType<typeof nameOffer>>;
 
 /** Returns the site's free names, or undefined if it gives out none or its sponsor is unavailable. */
 async function nameOffer() {
-  const [site, names] = [currentSite.value, await currentNameService()?.loadFreeNames()];
+  const site = currentSite.value;
+  const names = await currentNameService()?.loadFreeNames();
   const domain = site && (await names?.domainOf(site).catch(() => undefined));
   return site && names && domain ? { site, names, domain } : undefined;
 }
@@ -43,7 +44,9 @@ interface SignUpProps {
 }
 
 function SignUp({ offer, done, toSignIn }: SignUpProps) {
-  const [typed, needsPhrase, { isBusy, problem, run }] = [useSignal(""), useSignal(false), useAction()];
+  const typed = useSignal("");
+  const needsPhrase = useSignal(false);
+  const { isBusy, problem, run } = useAction();
   const isCreated = remembered.value !== undefined;
   const submit = async (): Promise<void> => {
     // Check the name first, so that a typo does not cost a passkey prompt.

@@ -10,11 +10,23 @@ const escaped = (text: string): string => text.replace(/[\\;,]/g, "\\$&").replac
 export function calendarFile(text: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
   const summary = escaped(text);
   const lines = [
-    ...["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//COS GameNet//Pledge//EN", "BEGIN:VEVENT"],
-    ...[`UID:${escaped(uid)}`, `DTSTAMP:${stamp(lock.from)}`, `DTSTART:${stamp(lock.until)}`, "DURATION:PT30M"],
-    ...[`SUMMARY:${summary}`, `URL:${url}`],
-    ...["BEGIN:VALARM", "ACTION:DISPLAY", "TRIGGER:PT0S", `DESCRIPTION:${summary}`, "END:VALARM"],
-    ...["END:VEVENT", "END:VCALENDAR"],
+    "BEGIN:VCALENDAR",
+    "VERSION:2.0",
+    "PRODID:-//COS GameNet//Pledge//EN",
+    "BEGIN:VEVENT",
+    `UID:${escaped(uid)}`,
+    `DTSTAMP:${stamp(lock.from)}`,
+    `DTSTART:${stamp(lock.until)}`,
+    "DURATION:PT30M",
+    `SUMMARY:${summary}`,
+    `URL:${url}`,
+    "BEGIN:VALARM",
+    "ACTION:DISPLAY",
+    "TRIGGER:PT0S",
+    `DESCRIPTION:${summary}`,
+    "END:VALARM",
+    "END:VEVENT",
+    "END:VCALENDAR",
   ];
   // Lines are limited to 75 bytes. Fold them at 64 characters, because a few characters take three bytes.
   return lines.map((line) => `${line.replace(/.{64}(?=.)/gu, "$&\r\n ")}\r\n`).join("");

@@ -16,7 +16,8 @@ const review: Reviewer = async (terms) => (await import("../ui/ReviewSheet")).re
 
 /** The signed-in account, together with the wallet or key that signs for it. */
 export const connectedAccount = computed(() => {
-  const [site, account] = [currentSite.value, remembered.value];
+  const site = currentSite.value;
+  const account = remembered.value;
   if (site === undefined || account === undefined) return undefined;
   return withFunder(
     connectAccount(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review),

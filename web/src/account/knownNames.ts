@@ -24,8 +24,9 @@ async function askWanted(): Promise<void> {
       ?.namesOf(server, accounts)
       .catch(() => undefined);
     const changed = accounts.filter((account) => names && names[account] !== known.peek().get(account));
-    if (changed.length > 0)
+    if (changed.length > 0) {
       known.value = new Map([...known.peek(), ...changed.map((account) => [account, names?.[account]] as const)]);
+    }
   }
 }
 
@@ -38,7 +39,8 @@ export const botName = (level: BotLevel): string =>
  * calls this re-renders when the name has loaded. One of the site's bots is always named as a bot.
  */
 export function knownName(address: string): string | undefined {
-  const [account, now] = [address.toLowerCase(), performance.now()];
+  const account = address.toLowerCase();
+  const now = performance.now();
   const level = botLevelOf(readyNetwork(), account);
   if (level !== undefined) return botName(level);
   if (currentNameService() && /^0x\w{40}$/.test(account) && now > (askedAt.get(account) ?? -Infinity) + FRESH_MS) {

@@ -54,7 +54,9 @@ export async function becomePlayer(
   settings: Pick<TableSettings, "gameId" | "stake" | "seats">,
   signal: AbortSignal,
 ): Promise<PlayerAccount> {
-  const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
+  const ready = requireNetwork();
+  const api = apiOf(server);
+  const stake = BigInt(settings.stake);
   // The proof of work runs while the user signs in.
   void ensureToken(server);
   const owner = ownerOf(await signIn());
@@ -70,7 +72,8 @@ export async function becomePlayer(
   const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(settings.gameId));
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
-  const [amount, whole] = [exactText(stake, nativeToken()), money(BUDGET_STAKES * stake)];
+  const amount = exactText(stake, nativeToken());
+  const whole = money(BUDGET_STAKES * stake);
   const grant = t("You also authorize this browser to wager up to {whole} in total.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),

@@ -11,7 +11,8 @@ import { connectedAccount } from "./connectedAccount";
  * the reason why there was no gift.
  */
 export async function fundWager(address: string, stake: bigint): Promise<void> {
-  const [user, { isTestnet }] = [connectedAccount.value, requireNetwork()];
+  const user = connectedAccount.value;
+  const { isTestnet } = requireNetwork();
   const token = user?.site.tokens.find(({ asset }) => asset === 0);
   if (user === undefined || token === undefined) {
     if (!isTestnet) throw new ServerError("UNDERFUNDED");

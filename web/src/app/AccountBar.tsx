@@ -27,7 +27,8 @@ const AppsLink = () => (
 /** Shows the signed-in account and its inbox in the page header, or a sign-in button if there is none. */
 export function AccountBar() {
   const address = remembered.value?.address;
-  const [standing, hasFailed] = [useStanding().value, useSignal(false)];
+  const standing = useStanding().value;
+  const hasFailed = useSignal(false);
   if (address !== undefined) {
     const account = accountText(address);
     const count = dueEntries().length + (standing?.tables.length ?? 0);

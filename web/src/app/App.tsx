@@ -20,8 +20,9 @@ import { deployedApps, shownApps } from "../chain/deployedApps";
 
 function RoutePage({ route: { load, app }, id }: { readonly route: PageRoute; readonly id: string }) {
   const { path } = useRoute();
-  if (app !== undefined && !shownApps().includes(app))
+  if (app !== undefined && !shownApps().includes(app)) {
     return <NoSuchPage title={t("This feature is not available on this network.")} />;
+  }
   return <Lazy key={path} load={load} props={{ id }} />;
 }
 
@@ -75,7 +76,8 @@ export const App = () => (
 
 function Shell() {
   const { path, url } = useLocation();
-  const [main, shown] = [useRef<HTMLElement>(null), useRef(url)];
+  const main = useRef<HTMLElement>(null);
+  const shown = useRef(url);
   useEffect(() => {
     // Move the focus so that a screen reader continues at the new page's content.
     if (shown.current !== url) main.current?.focus({ preventScroll: true });

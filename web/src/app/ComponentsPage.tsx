@@ -13,7 +13,9 @@ const UNIT = { symbol: "COS", decimals: 18 };
 
 /** A component gallery for developers. It shows each UI component once with sample data, and sends no payments. */
 export function ComponentsPage() {
-  const [amount, receiver, token] = [useSignal(""), useSignal(""), useSignal("COS")];
+  const amount = useSignal("");
+  const receiver = useSignal("");
+  const token = useSignal("COS");
   const rows = ["final", "late", "halted"];
   const action = () => review({ title: "ReviewSheet", leaves: "12.5 COS", to: ADDRESS }).then(() => "Toast");
   return (

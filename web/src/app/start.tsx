@@ -20,7 +20,8 @@ installApps(APPS);
 installFunder(async (user, shortfall) =>
   (await import("../features/wallet/funding/FundingSheet")).fund(user, shortfall),
 );
-const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];
+const root = document.getElementById("app") as HTMLElement;
+const problem = obstacle();
 if (problem === undefined) {
   void followSite();
   // The app also works without its service worker, which a browser refuses if the site may not store data.

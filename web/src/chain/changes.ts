@@ -66,7 +66,8 @@ export async function followSite(): Promise<void> {
  * `MAX_PAUSE_MS`.
  */
 function listen(hasMissed: boolean): Promise<boolean> {
-  const [own, began] = [new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH), performance.now()];
+  const own = new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH);
+  const began = performance.now();
   const tell = (changes?: readonly Change[]): void => {
     const told = changes && new Map(changes.map((each) => (typeof each === "string" ? [each, undefined] : each)));
     for (const { topic, listener } of [...listeners]) if (told?.has(topic) ?? true) listener(told?.get(topic));

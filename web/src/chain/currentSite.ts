@@ -13,7 +13,8 @@ let known: { readonly identity: string; readonly site: Site } | undefined;
 export const currentSite = computed(() => {
   const network = readyNetwork();
   if (network?.onchain === undefined) return undefined;
-  if (known?.identity !== identity.value)
+  if (known?.identity !== identity.value) {
     known = { identity: identity.value, site: new Site(server, network, network.onchain) };
+  }
   return known.site;
 });

@@ -12,12 +12,14 @@ export const checkTokenDeposit = (site: Site, token: Token, amount: bigint): Pro
 
 /** Explains why the vault accepts no more than `room` of a token. */
 export function depositLimitText({ error, room }: DepositCheck, token: Token): string {
-  if (error === "DepositsAreStopped")
+  if (error === "DepositsAreStopped") {
     return t("Deposits are stopped for now. You can still play and withdraw. Try again later.");
-  if (room === 0n)
+  }
+  if (room === 0n) {
     return t("Layer 2 has reached its deposit cap for {symbol}. You can still play and withdraw. Try again later.", {
       symbol: token.symbol,
     });
+  }
   return t("Layer 2 is close to its deposit cap. You can deposit up to {amount}.", { amount: amountText(room, token) });
 }
 

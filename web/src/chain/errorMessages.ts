@@ -71,10 +71,12 @@ const SENTENCES: Readonly<Record<string, string>> = {
 
 /** Returns a message that explains an error to players. */
 export function formatError(error: unknown): string {
-  if (error instanceof DOMException && error.name === "NotAllowedError")
+  if (error instanceof DOMException && error.name === "NotAllowedError") {
     return t("The passkey prompt was cancelled, or this device has no passkey for this site.");
-  if (error instanceof DOMException && error.name === "SecurityError")
+  }
+  if (error instanceof DOMException && error.name === "SecurityError") {
     return t("This site’s passkeys are configured for a different domain. Tell the site operator.");
+  }
   return SENTENCES[codeOf(error) ?? ""] ?? t("Something went wrong. Reload the page.");
 }
 

@@ -28,8 +28,9 @@ export async function explain(error: unknown): Promise<string> {
     return explainRevert(reverted, loaded?.CONTRACT_ERRORS ?? {});
   }
   if (error instanceof UserFacingError) return error.message;
-  if (error instanceof RpcError)
+  if (error instanceof RpcError) {
     return t("The blockchain node returned an error: {message}", { message: error.message.slice(0, 200) });
+  }
   return import("./errorMessages").then(
     ({ formatError }) => formatError(error),
     () => UNAVAILABLE,

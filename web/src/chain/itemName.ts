@@ -34,7 +34,8 @@ function gamesOf(server: Server): Promise<readonly HostedGame[]> {
  */
 export async function itemName({ server, home }: ItemSite, id: bigint): Promise<string> {
   for (const listed of await gamesOf(server)) {
-    const [gameId, { manifest }] = [firstIdOf(listed), listed];
+    const gameId = firstIdOf(listed);
+    const { manifest } = listed;
     const item = manifest.items.find(({ number }) => equipmentId(gameId, number) === id);
     if (item === undefined) continue;
     const [name, game] = [item, manifest].map((each) => each.translations[i18n.locale]?.name ?? each.name);

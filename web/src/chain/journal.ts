@@ -172,20 +172,24 @@ export class Journal {
     type Result = { readonly status?: string; readonly error?: string } | undefined;
     let result = await ask<Result>(server, `/rollup/transactions/${entry.hash}`).catch(() => undefined);
     const isLeft = entry.state === "sent" || Date.now() > entry.at + SUBMITTING_MS;
-    if (result === undefined && isLeft && this.isResendDue(entry))
+    if (result === undefined && isLeft && this.isResendDue(entry)) {
       [result] = (
         await ask<{ results: Result[] }>(server, "/rollup/transactions", { transactions: [entry.signed] })
       ).results;
+    }
     if (result?.status !== undefined) return { state: result.status === "rolledBack" ? "replaced" : "done" };
     const error = result?.error;
-    if (error === undefined || TEMPORARY.includes(error) || (entry.isForced && error !== "NONCE_USED"))
+    if (error === undefined || TEMPORARY.includes(error) || (entry.isForced && error !== "NONCE_USED")) {
       return undefined;
+    }
     // This is not proof of a failure: the sequencer also rejects a transaction that it executed and no longer remembers.
     return { state: "replaced" };
   }
 
   private async changeOf(site: Site, chain: Chain, entry: ChainEntry): Promise<Partial<ChainEntry> | undefined> {
-    const [{ rpc }, { address }, { id, hash }] = [chain, this, entry];
+    const { rpc } = chain;
+    const { address } = this;
+    const { id, hash } = entry;
     const [count, known, receipt, hasNoKey] = await Promise.all([
       rpc("eth_getTransactionCount", address, "latest"),
       hash === undefined ? null : rpc<RpcTransaction | null>("eth_getTransactionByHash", hash),
@@ -196,16 +200,19 @@ export class Journal {
       const logs = receipt.logs.map(({ address, topics, data }) => ({ address, topics, data }));
       return { state: hasSucceeded(receipt, address, entry) ? "done" : "failed", logs };
     }
-    if (known !== null)
+    if (known !== null) {
       return isSameAddress(known.from, address) ? { nonce: Number(known.nonce), isSeen: true } : undefined;
+    }
     const isMissing = hasNoKey ? hash !== undefined : Number(count) > entry.nonce;
     if (!isMissing && entry.signed && this.wallet?.hasNoWindow && this.isResendDue(entry)) {
       const resending = this.wallet.request({ method: "eth_sendRawTransaction", params: [entry.signed, this.store] });
-      if ((await resending.catch(({ code }: UserFacingError) => code)) === "NODE_REJECTED")
+      if ((await resending.catch(({ code }: UserFacingError) => code)) === "NODE_REJECTED") {
         return { state: "replaced" };
+      }
     }
-    if (entry.displacedAt !== undefined && !entry.isSeen && !isMissing)
+    if (entry.displacedAt !== undefined && !entry.isSeen && !isMissing) {
       return (await timeOf(chain)) > entry.displacedAt + PRIVATE_SECONDS ? { state: "replaced" } : undefined;
+    }
     const misses = isMissing ? (this.misses.get(id) ?? 0) + 1 : 0;
     this.misses.set(id, misses);
     if (misses < POLLS_UNTIL_MISSING && entry.state !== "proposed") return undefined;
@@ -218,8 +225,9 @@ export class Journal {
     const { id, nonce, isSeen, block, digest, displacedAt } = entry;
     // The lookup can fail, because a full block may exceed the server's response size limit.
     const found = await userOfNonce(chain, this.address, nonce, block).catch(() => undefined);
-    if (found && askedOf(found.to ?? "", found.input, BigInt(found.value)).digest === digest)
+    if (found && askedOf(found.to ?? "", found.input, BigInt(found.value)).digest === digest) {
       return { state: "sent", hash: found.hash };
+    }
     if (!isSeen) {
       this.misses.delete(id);
       return { nonce: nonce + 1, displacedAt: displacedAt ?? Number(await timeOf(chain)) };

@@ -142,7 +142,8 @@ async function broadcast(chain: Chain, transaction: Transaction, store: TextStor
   await chain.rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
     // After a timeout, polling the hash reveals the outcome.
     if (!(cause instanceof RpcError)) return;
-    const [kind, message] = [classifyRejection(cause), cause.message.slice(0, 200)];
+    const kind = classifyRejection(cause);
+    const message = cause.message.slice(0, 200);
     if (kind === "known") return;
     if (INCONCLUSIVE.includes(kind)) {
       throw new UserFacingError(

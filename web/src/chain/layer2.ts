@@ -34,7 +34,8 @@ const FURTHER_ACCOUNTS = 32;
  * and then the oldest.
  */
 export async function findAccounts(site: Site, owner: string): Promise<Found<L2Holder>> {
-  const [api, address] = [sequencerOf(site), owner.toLowerCase()];
+  const api = sequencerOf(site);
+  const address = owner.toLowerCase();
   const [known, { leaves, next }] = await Promise.all([api.accountsOf(address), api.allAccountsOf(address)]);
   const others = leaves.filter((leaf) => leaf.kind === "Account" && known.every(({ index }) => index !== leaf.index));
   const read = await Promise.all(others.slice(0, FURTHER_ACCOUNTS).map(({ index }) => api.account(index)));
@@ -161,7 +162,8 @@ export async function sendOnLayer2<Result>(
   const client = await clientOf(user, account);
   let entry: (Entry & { readonly signed: string }) | undefined;
   client.onSubmit = (bytes) => {
-    const [hash, signed] = [keccak256(bytes), hexlify(bytes)];
+    const hash = keccak256(bytes);
+    const signed = hexlify(bytes);
     entry ??= journal.put({ id: hash, label, chainId: LAYER_2, at: Date.now(), state: "asked", hash, signed });
   };
   try {

@@ -16,8 +16,9 @@ async function runJob({ server }: Site, name: string, body: object): Promise<voi
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
-    if (failure !== undefined)
+    if (failure !== undefined) {
       throw new UserFacingError("LOCAL_NETWORK", t("Local network error: {failure}", { failure }));
+    }
     if (isDone) return;
   }
 }

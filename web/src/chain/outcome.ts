@@ -104,7 +104,8 @@ export async function userOfNonce(
   sinceBlock: number,
 ): Promise<RpcTransaction | undefined> {
   const blockAt = <Block>(tag: string, isWhole: boolean) => rpc<Block>("eth_getBlockByNumber", tag, isWhole);
-  let [before, after] = [sinceBlock, Number((await blockAt<{ readonly number: string }>("latest", false)).number)];
+  let before = sinceBlock;
+  let after = Number((await blockAt<{ readonly number: string }>("latest", false)).number);
   while (after - before > 1) {
     const middle = Math.floor((before + after) / 2);
     const count = await rpc("eth_getTransactionCount", account, toQuantity(middle)).catch((error: unknown) => {

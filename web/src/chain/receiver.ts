@@ -54,8 +54,9 @@ export async function resolveAccount(site: Site, text: string, shown?: Account):
   const name = resolver.parse(text);
   if (name === undefined) return { address: parseReceiver(site, text) };
   const holder = await resolver.ownerOf(site, name);
-  if (holder === undefined)
+  if (holder === undefined) {
     throw new UserFacingError("UNKNOWN_NAME", t("The name {name} is not registered.", { name: names.format(name) }));
+  }
   if (shown !== undefined && shown.address !== holder) throw nameMoved(names.format(name));
   return { address: parseReceiver(site, holder), name };
 }

@@ -62,8 +62,9 @@ export class Site {
 
   chain(chainId: number): Chain {
     const found = this.chains.find((chain) => chain.chainId === chainId);
-    if (found === undefined)
+    if (found === undefined) {
       throw new UserFacingError("UNKNOWN_CHAIN", t("This site does not support chain {chainId}.", { chainId }));
+    }
     return found;
   }
 

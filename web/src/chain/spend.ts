@@ -53,7 +53,8 @@ export function balanceOf(token: Token, account: string): Promise<bigint> {
  */
 export async function checkSpending(from: string, spending: Spending, fund?: Funder): Promise<void> {
   const { token, amount, call, verb } = spending;
-  const [{ chain }, { value: feeWei = 0n }] = [token, call];
+  const { chain } = token;
+  const { value: feeWei = 0n } = call;
   await requireFunds({ token, amount, held: await balanceOf(token, from), feeWei, verb }, fund);
   const held = await getNativeBalance(chain, from);
   await requireFunds({ token: nativeTokenOf(chain), amount: feeWei, held, isForFees: true, verb }, fund);
@@ -73,8 +74,9 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
   const spending = { ...given, terms: { leaves: exactText(amount, token), ...given.terms } };
   await checkSpending(user.address, spending, user.fund);
   const needsNone = token.address === ZeroAddress || token.address === call.to;
-  if (needsNone || (await erc20(token).read("allowance", [user.address, call.to])) >= amount)
+  if (needsNone || (await erc20(token).read("allowance", [user.address, call.to])) >= amount) {
     return transact(user, spending);
+  }
 
   const price = BigInt(await token.chain.rpc("eth_gasPrice"));
   // Check for gas now, so that the user does not sign a permit that cannot be used.
@@ -110,7 +112,9 @@ async function signPermit(
   spender: string,
   value: bigint,
 ): Promise<Permit | undefined> {
-  const [contract, owner, { chain }] = [erc20(token), user.address, token];
+  const contract = erc20(token);
+  const owner = user.address;
+  const { chain } = token;
   try {
     const [name, separator, nonce, now, hasNoKey] = await Promise.all([
       contract.read("name"),
@@ -132,7 +136,8 @@ async function signPermit(
     });
     // Some hardware wallets return v as 0 or 1 instead of 27 or 28.
     const v = 27 + (Number(dataSlice(signature, 64)) % 27);
-    const [r, s] = [dataSlice(signature, 0, 32), dataSlice(signature, 32, 64)];
+    const r = dataSlice(signature, 0, 32);
+    const s = dataSlice(signature, 32, 64);
     // Simulate the permit, because some tokens have a domain and nonces but a nonstandard `permit` function.
     await contract.read("permit", [owner, spender, value, deadline, v, r, s]);
     return { deadline, v, r, s };

@@ -55,7 +55,8 @@ export function connectAccount(
 }
 
 function shortfallText(held: bigint, needed: bigint, unit: Unit, place: string): string {
-  const [has, lacks] = [balanceText(held, unit), amountTextUp(needed - held, unit)];
+  const has = balanceText(held, unit);
+  const lacks = amountTextUp(needed - held, unit);
   return t("You have {has} on {place} and need {lacks} more.", { has, place, lacks });
 }
 
@@ -85,8 +86,9 @@ export async function requireFunds(need: Need, fund: Funder | undefined): Promis
  */
 export async function requireGas(user: ConnectedAccount, chain: Chain, wei: bigint, verb?: string): Promise<void> {
   const [held, hasNoKey] = await Promise.all([getNativeBalance(chain, user.address), isContract(chain, user.address)]);
-  if (!hasNoKey)
+  if (!hasNoKey) {
     await requireFunds({ token: nativeTokenOf(chain), amount: wei, held, isForFees: true, verb }, user.fund);
+  }
 }
 
 /**
@@ -109,7 +111,8 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
 export async function transact(user: ConnectedAccount, { label, call, terms, verb }: Action): Promise<Entry> {
   const { site, wallet, journal, address: from } = user;
   const { chainId, to, data, value = 0n } = call;
-  const [chain, wanted] = [site.chain(chainId), askedOf(to, data, value)];
+  const chain = site.chain(chainId);
+  const wanted = askedOf(to, data, value);
   const nativeToken = nativeTokenOf(chain);
   journal.requireFree(chainId, wanted);
   await requireFunds({ token: nativeToken, amount: value, held: await getNativeBalance(chain, from), verb }, user.fund);
@@ -135,11 +138,12 @@ export async function transact(user: ConnectedAccount, { label, call, terms, ver
     if (!mayHaveGone(error)) journal.forget(asked.id);
     throw error;
   });
-  if (!isHexString(hash, 32))
+  if (!isHexString(hash, 32)) {
     throw new UserFacingError(
       "WALLET_FAILED",
       t("Your wallet did not return a transaction hash. Check its activity before you try again."),
     );
+  }
 
   const entry = await outcomeOf(user, journal.put({ ...known, state: "sent", hash }));
   if (entry?.state === "done") return entry;
@@ -198,8 +202,9 @@ async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string
     chain.rpc<RpcTransaction | null>("eth_getTransactionByHash", hash).catch(() => null),
   ]);
   if (reason instanceof Reverted) return reason;
-  if (sent === null || BigInt(sent.gas) >= gas)
+  if (sent === null || BigInt(sent.gas) >= gas) {
     return new UserFacingError("FAILED", t("The transaction failed. You paid only the gas fee."));
+  }
   const lowered = BigInt(sent.gas);
   return new UserFacingError(
     "GAS_LOWERED",

@@ -78,7 +78,8 @@ const FINAL_ERRORS: readonly string[] = ["DECLINED", "WALLET_LOCKED", "WALLET_BU
  */
 async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, walletRpc }: Chain): Promise<void> {
   const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === id;
-  const [chainId, nativeCurrency] = [toQuantity(id), { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 }];
+  const chainId = toQuantity(id);
+  const nativeCurrency = { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 };
   const switching = ["wallet_switchEthereumChain", { chainId }] as const;
   const adding = [
     "wallet_addEthereumChain",
@@ -90,8 +91,9 @@ async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, wa
       if (FINAL_ERRORS.includes(error.code)) throw error;
     });
   }
-  if (!(await isThere()))
+  if (!(await isThere())) {
     throw new UserFacingError("OTHER_CHAIN", t("Switch to {name} in your wallet and try again.", { name }));
+  }
 }
 
 /** Converts a map from field names to Solidity types into the field list of an EIP-712 type. */

@@ -64,7 +64,8 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
     .replace(/[０-９．，]/g, (sign) => sign.normalize("NFKC"))
     .replace("。", ".");
   if (/^[1-9]\d{0,2}(,\d{3})+$/.test(typed)) {
-    const [thousands, fraction] = [typed.replaceAll(",", ""), `${typed}0`];
+    const thousands = typed.replaceAll(",", "");
+    const fraction = `${typed}0`;
     const remedy =
       typed.split(",").length === 2
         ? t("The comma is ambiguous. Enter {thousands}, or {fraction} if you meant a decimal.", {
@@ -75,11 +76,12 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
     throw new UserFacingError("BAD_AMOUNT", remedy);
   }
   const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
-  if (fraction.length > decimals)
+  if (fraction.length > decimals) {
     throw new UserFacingError(
       "BAD_AMOUNT",
       plural(decimals, "Use at most {count} decimal place.", "Use at most {count} decimal places."),
     );
+  }
   const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
   if (amount === 0n) throw new UserFacingError("BAD_AMOUNT", t("Enter an amount above 0, such as 12.5."));
   return amount;

@@ -47,8 +47,20 @@ export const MAX_ENTRIES = 100_000;
  */
 const MAX_LEAF_BYTES = encodeLeaf({
   kind: "Session",
-  ...{ game: 0, stake: 0n, players: MAX_PLAYERS, joined: 0, phase: 0, moveSeconds: 0, lifeSeconds: 0 },
-  ...{ deadline: 0n, endsBy: 0n, items: [], opening: 0n, startBy: 0n, extensions: 0, guests: new Uint8Array() },
+  game: 0,
+  stake: 0n,
+  players: MAX_PLAYERS,
+  joined: 0,
+  phase: 0,
+  moveSeconds: 0,
+  lifeSeconds: 0,
+  deadline: 0n,
+  endsBy: 0n,
+  items: [],
+  opening: 0n,
+  startBy: 0n,
+  extensions: 0,
+  guests: new Uint8Array(),
   seats: new Array<Seat>(MAX_PLAYERS).fill(FREE_SEAT),
   state: new Uint8Array(MAX_STATE_BYTES),
 }).length;

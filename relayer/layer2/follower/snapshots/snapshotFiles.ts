@@ -67,8 +67,9 @@ export class SnapshotFiles {
       await createFolder(this.fs, this.directory);
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries, this.fs);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
-      for (const old of known.slice(RETAINED_SNAPSHOTS - 1))
+      for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) {
         if (!(await isNewerSnapshot(old))) await this.fs.rm(old, { force: true });
+      }
     }
     this.written = final.batch;
   }

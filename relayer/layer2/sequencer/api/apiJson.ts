@@ -58,7 +58,8 @@ export const busyMessage = rejected("BUSY").message;
  * The maximum number of accounts listed per category (see `OwnerIndex.mainAccountsOf`), and the maximum number of
  * balances listed per account.
  */
-const [MAX_ACCOUNTS, MAX_BALANCES] = [8, 16];
+const MAX_ACCOUNTS = 8;
+const MAX_BALANCES = 16;
 
 /**
  * Returns the JSON of an account with its first `limit` balances, or undefined if the leaf is not an account. Other

@@ -45,8 +45,9 @@ export function batchRoutes(
     const { index } = parseRequest(indexParams, request.params);
     const { at } = parseRequest(proofQuery, request.query);
     const proof = await archive?.prove(index, at, signal);
-    if (proof === undefined)
+    if (proof === undefined) {
       throw notFound("NOT_IN_BATCH", `leaf ${index} is not in the latest ${at} batch that is known here`);
+    }
     return jsonOf(proof);
   });
 

@@ -14,7 +14,8 @@ export function enableCors(api: FastifyInstance): void {
   api.addHook("onRequest", async (request, reply) => {
     if (!request.url.startsWith("/rollup")) return;
     reply.headers(HEADERS);
-    if (request.method === "OPTIONS")
+    if (request.method === "OPTIONS") {
       await reply.header("access-control-max-age", PREFLIGHT_SECONDS).status(204).send();
+    }
   });
 }

@@ -162,8 +162,9 @@ export class Layer2Socket implements SocketHandler {
       if (move !== undefined) void this.enqueue(seats, { event: "move", index, move }, undefined);
       else void this.enqueue(seats, { event: "session", index, ...tableJson(state, index) }, state);
     }
-    if (others.length > 0)
+    if (others.length > 0) {
       void this.enqueue(others, { event: "session", index, session: sessionJson(state, index) ?? null }, state);
+    }
   }
 
   /** Ends the subscriptions of seat tokens that are no longer valid for a leaf, and notifies their clients. */
@@ -242,11 +243,13 @@ export class Layer2Socket implements SocketHandler {
 
   /** Subscribes a seat to its own table. The response has the session or its result, which saves an HTTP request. */
   private subscribeSeat(client: Client, topics: Topics): Record<string, JsonValue> {
-    const [{ state }, index] = [this.deps.sequencer, tableIndexOf(client.source.id)];
+    const { state } = this.deps.sequencer;
+    const index = tableIndexOf(client.source.id);
     requireScope(state, client.source.id);
     const { transactions, owners, batches, sessions } = topics;
-    if (batches || transactions.length + owners.length > 0 || sessions.some((each) => each !== index))
+    if (batches || transactions.length + owners.length > 0 || sessions.some((each) => each !== index)) {
       throw outsideSeat();
+    }
     this.change(client, topics, "add");
     return { subscribed: topicsOf(client), ...tableJson(state as PendingState, index) };
   }

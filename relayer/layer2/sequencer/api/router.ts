@@ -80,8 +80,9 @@ function parseBody({ body, contentType = "" }: ForwardedRequest, maxBytes: numbe
   if (body.length > maxBytes) throw new HttpError(413, "BAD_REQUEST", `The body can have at most ${maxBytes} bytes.`);
   const [type = ""] = contentType.toLowerCase().split(/[\s;]/, 1);
   if (type === BYTES_TYPE) return body;
-  if (!JSON_TYPES.includes(type))
+  if (!JSON_TYPES.includes(type)) {
     throw new HttpError(415, "BAD_REQUEST", `Expected the content type application/json or ${BYTES_TYPE}.`);
+  }
   try {
     return JSON.parse(Buffer.from(body).toString());
   } catch {

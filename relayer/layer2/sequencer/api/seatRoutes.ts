@@ -36,8 +36,9 @@ export function seatAfter(
   for (const index of transaction.kind === "SessionJoin" ? [transaction.session] : leaves) {
     const session = state.leaf(index);
     const subject = session?.kind === "Session" ? seatSubject(index, session.opening, key) : undefined;
-    if (subject !== undefined && mayMove(state, subject))
+    if (subject !== undefined && mayMove(state, subject)) {
       return { token: tokens.issue(subject, SEAT_TOKEN_SECONDS), session: sessionJson(state, index) };
+    }
   }
   return undefined;
 }
@@ -61,8 +62,9 @@ export function seatRoutes(api: Router, deps: SeatRoutesDeps, rate: SubmissionRa
       subject = key && seatSubject(asked.index, asked.opening, key);
     }
     const state = stateOf(sequencer);
-    if (subject === undefined || !mayMove(state, subject))
+    if (subject === undefined || !mayMove(state, subject)) {
       throw new HttpError(403, "WRONG_SEAT", "This key cannot move for any seat at this table. Sit down first.");
+    }
     await state.durable();
     return { token: seats.tokens.issue(subject, SEAT_TOKEN_SECONDS) };
   });

@@ -69,8 +69,9 @@ export function stateRoutes(api: Router, sequencer: Pick<Sequencer, "intake" | "
   get("/rollup/accounts/:index/nonce", (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const leaf = leafAt(index);
-    if (leaf.kind !== "Account")
+    if (leaf.kind !== "Account") {
       throw notFound("NOT_AN_ACCOUNT", `Leaf ${index} is not an account. Its kind is ${leaf.kind}.`);
+    }
     const { slot } = parseRequest(nonceQuery, request.query);
     const current = (slot === 0 ? leaf : leaf.keys[slot - 1])?.nonce ?? 0n;
     return { account: index, slot, nonce: sequencer.intake.nextNonce(counterOf(index, slot), current).toString() };

@@ -94,8 +94,9 @@ export class Batcher {
     this.compared = undefined;
     const head = await this.chain.head(signal);
     if (head.frozen) {
-      if (!(await this.chain.settled(signal)).frozen)
+      if (!(await this.chain.settled(signal)).frozen) {
         throw retriableError("an endpoint reports the rollup as frozen, which is not final yet");
+      }
       throw new RelayerError("POSTING_REJECTED", "The rollup is frozen, so no more batches can be posted.", {
         alert: true,
       });
@@ -106,8 +107,9 @@ export class Batcher {
     this.budget.update(await this.chain.work(signal));
     const next = this.sealed.get(head.number + 1n);
     if (next === undefined) return false;
-    if (next.header.time + STALE_SECONDS < head.now)
+    if (next.header.time + STALE_SECONDS < head.now) {
       throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
+    }
     // Check the batch rate limit locally, because gas estimation cannot check it for blobs and a revert costs gas.
     if (this.budget.isEarly(next.header.number)) return false;
     const outcome = await this.chain.post(next, head, signal);

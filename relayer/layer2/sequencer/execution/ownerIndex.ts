@@ -85,15 +85,17 @@ const magnitudeOf = (amount: bigint): number => Math.floor(Math.log2(Number(amou
  * transactions rarely need to search the lists.
  */
 function isListedAlike(before: Leaf, after: Leaf): boolean {
-  if (before.kind === "Balance" && after.kind === "Balance")
+  if (before.kind === "Balance" && after.kind === "Balance") {
     return magnitudeOf(before.amount) === magnitudeOf(after.amount);
+  }
   if (before.kind === "Account" && after.kind === "Account") {
     const isSameKey = ({ address }: SessionKey, slot: number): boolean =>
       same(address, before.keys[slot]?.address ?? NO_ADDRESS);
     return same(before.owner, after.owner) && after.keys.every(isSameKey);
   }
-  if (before.kind === "Session" && after.kind === "Session")
+  if (before.kind === "Session" && after.kind === "Session") {
     return before.joined === after.joined && before.phase === after.phase && before.opening === after.opening;
+  }
   if (before.kind === "Item" && after.kind === "Item") {
     return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
   }
@@ -151,8 +153,9 @@ export class OwnerIndex {
   /** Rebuilds the index from all leaves, and yields each of them, including empty ones. Iterate to the end. */
   *rebuild(nextLeaf: number): Generator<Pick<Change, "index" | "after">> {
     const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
-    for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
+    for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves]) {
       lists.clear();
+    }
     this.running.clear();
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
@@ -272,8 +275,9 @@ export class OwnerIndex {
       return account?.kind === "Account" ? [bytesToHex(account.owner)] : [];
     });
     const played = this.leaf(game);
-    if (played?.kind === "Game")
+    if (played?.kind === "Game") {
       this.running.start(index, { gameId: Number(played.gameId), name: tableName({ index, opening }), owners });
+    }
   }
 
   private rank(index: number, { asset, amount }: LeafOf<"Balance">, owner: Uint8Array, way: Way): void {

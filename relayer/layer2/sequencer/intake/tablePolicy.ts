@@ -48,8 +48,9 @@ export function admitSeat(
   // Execution rejects these cases anyway.
   if (table === undefined || game?.kind !== "Game" || table.moveSeconds < MIN_MOVE_SECONDS) return undefined;
   if (!wagers && table.stake > 0n) return rejected("WAGERS_DISABLED");
-  if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n))
+  if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n)) {
     return rejected("STAKE_TOO_HIGH");
+  }
   if (table.startBy > state.clock + MAX_WAIT_SECONDS) {
     return {
       code: "WRONG_TERMS",

@@ -93,8 +93,9 @@ export class Layer1 implements QueueSource, PostingChain {
     const hash = await this.batchHashOf(head.number, signal);
     const known = settled.number === head.number ? headHash === hexlify(hash) : settled.number < head.number;
     // A mismatch means that a batch in a finalized block was just rolled back. A later finalized block will show this.
-    if (!known)
+    if (!known) {
       throw retriableError(`an endpoint's batch ${head.number} contradicts the quorum's batch ${settled.number}`);
+    }
     const { number, time, postedAt, blockNumber, frozen } = head;
     return {
       number,
@@ -139,8 +140,9 @@ export class Layer1 implements QueueSource, PostingChain {
       );
     });
     const { header, state, segments } = sealed;
-    if (batch.number !== header.number || batch.time !== header.time || batch.queueTime !== header.queueTime)
+    if (batch.number !== header.number || batch.time !== header.time || batch.queueTime !== header.queueTime) {
       return false;
+    }
     if (batch.segments !== segments.length || !same(claimedState(crypto, batch), state.hash)) return false;
     if (batch.mode === DATA_MODE.Blobs && !fitsIn("blobs", segments)) return false;
     return same(batch.data, await this.dataOf(sealed, batch.mode));

@@ -12,7 +12,8 @@ const ALL = WHOLE_CLOCK / 2;
  * Thresholds on the total reserved capacity. Above `FREE`, only sponsored games and stakers get new reservations. Above
  * `SPONSORED`, only stakers do.
  */
-const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
+const FREE = 0.25 * WHOLE_CLOCK;
+const SPONSORED = 0.4 * WHOLE_CLOCK;
 /** The capacity that the anonymous clients at one IP address may reserve together. */
 const ANONYMOUS = 0.031 * WHOLE_CLOCK;
 /** The number of tables that a client token may reserve without a stake. */

@@ -11,7 +11,8 @@ import { STAKED_CLOCK, type Quota } from "./quotas";
  * Limits on quota delegations: `MAX_OF_PARTY` per lender and per borrower, and `MAX_LOANS` in total. At the borrower
  * limit or the total limit, a larger delegation replaces the smallest one.
  */
-const [MAX_OF_PARTY, MAX_LOANS] = [16, 10_000];
+const MAX_OF_PARTY = 16;
+const MAX_LOANS = 10_000;
 const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;
 /** Precedes the game ID in the recipient of a delegation to a game. */
@@ -69,11 +70,13 @@ export class Shares {
    */
   async lend(lender: string, { borrower, gameId, shareBps, until }: Loan): Promise<void> {
     const now = this.clock.now() / 1_000;
-    if (until <= now || until > now + MAX_LOAN_SECONDS)
+    if (until <= now || until > now + MAX_LOAN_SECONDS) {
       throw rejection("The quota delegation must end within the next year.");
+    }
     const share = await this.stakes.readShare(lender);
-    if (share === 0)
+    if (share === 0) {
       throw rejection(`The signer ${lender} has no staked COS. Stake COS, or sign again with an account that has.`);
+    }
     if (gameId !== 0n) await this.requireGame(gameId);
     const to = gameId === 0n ? borrower.toLowerCase() : `${GAME_PREFIX}${gameId}`;
     const name = `${lender}-${to}-${shareBps}-${until}.json`;
@@ -104,8 +107,9 @@ export class Shares {
     const rivals =
       borrowed.length >= MAX_OF_PARTY ? borrowed : this.loans.size >= MAX_LOANS ? [...this.loans.values()] : [];
     const smallest = rivals.reduce((a, b) => (b.size < a.size ? b : a), loan);
-    if (rivals.length > 0 && smallest === loan)
+    if (rivals.length > 0 && smallest === loan) {
       throw rejection("There are too many larger quota delegations. Delegate a larger share.");
+    }
     if (rivals.length > 0) await this.remove(smallest, stored);
     await stored.put(loan);
     this.add(loan);

@@ -43,8 +43,9 @@ export class StakeChanges {
     const now = { block, totalStaked: decodeCallResult(COS_STAKING, "totalStaked", response) };
     const isNear = last !== undefined && block.number - last.block.number <= MAX_BLOCKS;
     let owners: readonly string[] | undefined;
-    for (let attempt = 0; isNear && owners === undefined && attempt < ATTEMPTS; attempt++)
+    for (let attempt = 0; isNear && owners === undefined && attempt < ATTEMPTS; attempt++) {
       owners = await this.ownersBetween(last, now, attempt, signal);
+    }
     this.last = now;
     return owners;
   }

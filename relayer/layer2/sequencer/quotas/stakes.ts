@@ -127,8 +127,9 @@ export class ChainStakes implements StakeSource {
   }
 
   async hasGame(gameId: bigint): Promise<boolean> {
-    if (gameId > this.gameCount)
+    if (gameId > this.gameCount) {
       this.gameCount = await this.call(await this.readRegistry(), GAME_REGISTRY, "gameCount");
+    }
     return gameId <= this.gameCount;
   }
 

@@ -45,7 +45,8 @@ export class ChainStates implements StateSource {
     try {
       const path = join(directory, "state.bin");
       const { ledger, batches } = node.replica;
-      const [passed, posters] = [new Set<string>(), new Set([hexlify(batch.poster)])];
+      const passed = new Set<string>();
+      const posters = new Set([hexlify(batch.poster)]);
       for (const known of batches) {
         passed.add(hexlify(claimedState(this.crypto, known.batch)));
         posters.add(hexlify(known.batch.poster));

@@ -69,7 +69,8 @@ export class Leadership {
   /** Emits the role if it has changed, or if it was last emitted some time ago. */
   report(): void {
     const { clock, emit } = this.deps;
-    const [report, at] = [this.role, clock.monotonic()];
+    const report = this.role;
+    const at = clock.monotonic();
     const text = `${report.role} ${report.holdsLease} ${report.isReady}`;
     if (text === this.reported.text && at - this.reported.at < REPORT_MS) return;
     this.reported = { text, at };
@@ -84,7 +85,8 @@ export class Leadership {
     this.current = { session, failover };
     const watched = new AbortController();
     const until = AbortSignal.any([signal, session.ended, watched.signal]);
-    const [onTick, failingMs] = [() => this.report(), () => leader.failingMs()];
+    const onTick = () => this.report();
+    const failingMs = () => leader.failingMs();
     const watching = deps.logs.isShared ? failover.watch(onTick, failingMs, until) : undefined;
     watching?.catch((error: unknown) => watched.abort(error));
     try {

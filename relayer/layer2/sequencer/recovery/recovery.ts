@@ -152,7 +152,8 @@ export class Recovery {
       const recovered = await this.settleIn(restored, head.number, budget, attempt);
       await session.adopt();
       this.isConfirmed = false;
-      const [{ transactions }, milliseconds] = [attempt, Math.round(clock.monotonic() - began)];
+      const { transactions } = attempt;
+      const milliseconds = Math.round(clock.monotonic() - began);
       emit({ kind: "recovered", batch: recovered.engine.sealed, transactions, milliseconds });
       return recovered;
     } catch (error) {
@@ -212,7 +213,8 @@ export class Recovery {
       },
       dropped: (prepared, result) => this.drop(prepared, LEDGER_REJECTIONS[result]),
     });
-    const [slices, lasting] = [new TimeSlices(), lastingBatch(head, settled)];
+    const slices = new TimeSlices();
+    const lasting = lastingBatch(head, settled);
     for await (const section of log.read(checkpoint, () => this.follows(attempt, replay))) {
       for (const [at, bytes] of section.records.entries()) {
         await replay.take(section, at, decodeRecord(bytes));

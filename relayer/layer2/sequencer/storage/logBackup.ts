@@ -30,7 +30,8 @@ async function* copyLog(directory: string): AsyncGenerator<FileCopy> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const found = await readManifest(directory);
     if (found === undefined) return;
-    const [paths, handles] = [filesOf(found.manifest).map((name) => join(directory, name)), [] as FileHandle[]];
+    const paths = filesOf(found.manifest).map((name) => join(directory, name));
+    const handles = [] as FileHandle[];
     try {
       const copies: FileCopy[] = [];
       for (const path of paths) {

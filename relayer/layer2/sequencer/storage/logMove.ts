@@ -23,7 +23,8 @@ export function logMove({ chainId, address, sequencer }: RollupConfig): Move | u
     let held = lockDirectory(directory);
     return {
       async copy() {
-        const [original, found] = [await inFiles(log), await inDatabase(log)];
+        const original = await inFiles(log);
+        const found = await inDatabase(log);
         if (original === undefined) throw copyDiffers(path);
         if (found === undefined) {
           // The import takes the lock itself. If anything changes the files meanwhile, the comparison fails.
@@ -63,8 +64,9 @@ async function contentOf(session: Pick<LogSession, "open" | "loans">) {
   let records = 0;
   try {
     for await (const section of log.read(oldest)) {
-      for (const checkpoint of log.checkpoints.filter(({ next }) => next === section.name))
+      for (const checkpoint of log.checkpoints.filter(({ next }) => next === section.name)) {
         hash.update(`checkpoint ${checkpoint.batch} `).update(await log.readCheckpoint(checkpoint));
+      }
       for (const record of section.records) hash.update(`record ${record.length} `).update(record);
       records += section.records.length;
     }

@@ -63,8 +63,9 @@ function prefixed(head: ArrayLike<number>, rest: Uint8Array): Uint8Array {
 export function decodeRecord(bytes: Uint8Array): LogRecord {
   const reader = new WireReader(bytes, 1);
   const record = read(bytes[0], reader);
-  if (record === undefined || reader.left !== 0)
+  if (record === undefined || reader.left !== 0) {
     throw new RangeError(`Unknown write-ahead log record type ${bytes[0]}`);
+  }
   return record;
 }
 

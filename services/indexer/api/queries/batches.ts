@@ -19,8 +19,10 @@ export async function batchesOf(
     store.entity("rollup", ONLY),
   ]);
   return postings.map(({ key, args, block, time, transaction }) => {
-    const [number, hash] = [Number(args.number), args.batchHash];
-    const [certified, execution] = [certificates.get(hash), executions.get(hash)];
+    const number = Number(args.number);
+    const hash = args.batchHash;
+    const certified = certificates.get(hash);
+    const execution = executions.get(hash);
     const finalAt = rollup && time + rollup.challengeSeconds;
     const statusOf = (): IndexedBatch["status"] => {
       if ([...frauds].some(([provenAt, first]) => provenAt > key && first <= number)) return "dropped";

@@ -107,15 +107,17 @@ export function conditionsOf(overview: Overview): Condition[] {
 
 function* ofChains({ now, chains, roles, supplies }: Overview): Found {
   for (const { chainId, name, read, epoch } of chains) {
-    if (read === undefined || now - read.at > LATE.indexer)
+    if (read === undefined || now - read.at > LATE.indexer) {
       yield ["INDEXER_BEHIND", `The indexer cannot read ${name}`, read?.at];
-    else if (now - read.time > LATE.chain)
+    } else if (now - read.time > LATE.chain) {
       yield ["CHAIN_BEHIND", `No recent finalized block was found on ${name}`, read.time];
+    }
     if (read !== undefined && epoch !== undefined) {
       const { validUntil } = epoch;
       if (validUntil < read.time) yield ["EPOCH_OVER", `The signer set on ${name} has expired`, validUntil];
-      else if (validUntil - DAY < read.time)
+      else if (validUntil - DAY < read.time) {
         yield ["EPOCH_ENDING", `The signer set on ${name} expires at ${dateOf(validUntil)}`, validUntil - DAY];
+      }
     }
     for (const { call, from } of roles.find((each) => each.chainId === chainId)?.scheduled ?? []) {
       yield ["CALL_SCHEDULED", `${call} on ${name} is scheduled for ${dateOf(from)}`];
@@ -125,9 +127,11 @@ function* ofChains({ now, chains, roles, supplies }: Overview): Found {
       if (since !== undefined) yield ["TOKEN_PAUSED", `The issuer has paused ${symbol} on ${name}`, since];
     }
   }
-  for (const { symbol, verdict, unbalancedSince } of supplies)
-    if (verdict === "unbalanced")
+  for (const { symbol, verdict, unbalancedSince } of supplies) {
+    if (verdict === "unbalanced") {
       yield ["SUPPLY_UNBALANCED", `The supply of ${symbol} does not balance`, unbalancedSince];
+    }
+  }
 }
 
 function* ofLanes({ chains, lanes }: Overview): Found {
@@ -141,8 +145,9 @@ function* ofLanes({ chains, lanes }: Overview): Found {
     } else if (waitingSince !== undefined && (chainOf(source)?.read?.time ?? 0) - waitingSince > LATE.message) {
       yield ["LANE_LATE", `Messages from ${from} to ${to} are delayed`, waitingSince];
     }
-    if (sent - acknowledged >= NEARLY_FULL)
+    if (sent - acknowledged >= NEARLY_FULL) {
       yield ["LANE_FILLING", `The lane from ${from} to ${to} is nearly full`, waitingSince];
+    }
   }
 }
 
@@ -150,21 +155,24 @@ function* ofLayer2({ entities: { rollup, frozen, halt, shortSince }, nextBatch, 
   if (rollup === undefined) return;
   const { time, queuedSince, lowBalanceSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
-  if (nextBatch?.status === "invalid")
+  if (nextBatch?.status === "invalid") {
     yield ["BATCH_INVALID", `Layer 2 batch ${nextBatch.number} is invalid`, nextBatch.posted.time];
-  else if (nextBatch && nextBatch.status !== "dropped" && isLate(nextBatch)) {
+  } else if (nextBatch && nextBatch.status !== "dropped" && isLate(nextBatch)) {
     yield ["BATCHES_BEHIND", `The indexer has not executed batch ${nextBatch.number}`, nextBatch.posted.time];
   }
   if (frozen !== undefined) return yield ["LAYER2_FROZEN", "Layer 2 is frozen", frozen];
-  if (halt !== undefined && halt.from <= time && time < halt.to)
+  if (halt !== undefined && halt.from <= time && time < halt.to) {
     yield ["MOVES_HALTED", "Moves on layer 2 are halted", halt.from];
-  if (queuedSince !== undefined && time - queuedSince > LATE.queue)
+  }
+  if (queuedSince !== undefined && time - queuedSince > LATE.queue) {
     yield ["QUEUE_LATE", "Deposits and forced transactions are waiting for a batch", queuedSince];
+  }
   if (latestBatch?.status === "posted" && latestBatch.number > 0 && isLate(latestBatch)) {
     yield ["CERTIFICATE_LATE", `Batch ${latestBatch.number} is not certified`, latestBatch.posted.time];
   }
-  for (const sequencer of lowBalanceSequencers)
+  for (const sequencer of lowBalanceSequencers) {
     yield ["SEQUENCER_BALANCE_LOW", `The sequencer ${sequencer} is low on gas funds`, shortSince?.[sequencer]];
+  }
 }
 
 function* ofStakes({ entities: { validators, rewards = {}, shortSince } }: Overview): Found {

@@ -51,13 +51,15 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
   ]);
   if (!near || !far || !here || !there) return { reason: "NOT_INDEXED", chainId: to };
   if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
-  if (accepted === undefined || accepted.validUntil < there.time)
+  if (accepted === undefined || accepted.validUntil < there.time) {
     return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
+  }
   // A lane header carries its source's epoch, so the first one the target accepts may be later than the message.
   const shared = await store.entity("epoch", `${from}:${accepted.epoch}`);
   const block = Math.max(leg.block, shared?.block ?? 0);
-  if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval)
+  if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval) {
     return { reason: "HEADER_NOT_DUE", chainId: from };
+  }
   const signed = await publishedHeader(indexer, { ...leg, block }, signal);
   if (signed === "unavailable") return { reason: "SIGNERS_UNAVAILABLE", chainId: from };
   if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };

@@ -53,7 +53,10 @@ export async function evidenceOf(indexer: Indexer, message: IndexedMessage, sign
   );
   const results = await resultsOf(indexer.store, lane, seq, checkpoint + MAX_BATCH - 1);
   return {
-    ...{ source, target, accBefore, leavesAfter: leaves.slice(1) },
+    source,
+    target,
+    accBefore,
+    leavesAfter: leaves.slice(1),
     signed: seq + leaves.length > signedUpTo ? signed : undefined,
     results: results && {
       ...results,

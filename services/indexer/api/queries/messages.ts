@@ -137,7 +137,11 @@ async function laneOf(store: IndexerStore, near: LaneEnd, far: LaneEnd | undefin
     [lane, sortable(time - 59, 9)],
   );
   return {
-    ...{ source, target, sent, acknowledged, fee },
+    source,
+    target,
+    sent,
+    acknowledged,
+    fee,
     delivered: Math.max(acknowledged, Math.min(sent, far?.received ?? 0)),
     pausedSince: near.pausedSince ?? far?.pausedSince,
     waitingSince: (await messageAt(store, lane, acknowledged + 1))?.sent.time,

@@ -45,8 +45,9 @@ export async function addOrder(
   const bad = (why: string): HttpError => new HttpError(400, "BAD_ORDER", why);
   const given = readOrderFile(JSON.stringify(file));
   if (given === undefined) throw bad("expected an order file, as written by the market:list task");
-  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress)
+  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) {
     throw bad("only sell orders priced in the native token are accepted");
+  }
   if (given.order.taker !== ZeroAddress) throw bad("only orders that anyone can fill are accepted");
   if (given.order.expiry < (await chainTime(indexer)) + MIN_SECONDS) throw bad("the order expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
@@ -59,12 +60,13 @@ export async function addOrder(
   await ordersBy(indexer, order.maker, signal);
   await indexer.store.write(async (store) => {
     const made = await store.entitiesUnder("made", `${order.maker}:`);
-    if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
+    if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash)) {
       throw new HttpError(
         409,
         "TOO_MANY_ORDERS",
         `This maker has reached the limit of ${MAX_ORDERS.maker} orders. Cancel one first.`,
       );
+    }
     await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
   });
   return { hash: signed.hash };
@@ -95,7 +97,8 @@ export async function ordersBy(indexer: Indexer, maker: string, signal: AbortSig
  */
 async function current(indexer: Indexer, orders: readonly Stored[], signal: AbortSignal): Promise<Stored[]> {
   const now = await chainTime(indexer);
-  const [changes, kept] = [new Changes(), [] as Stored[]];
+  const changes = new Changes();
+  const kept = [] as Stored[];
   let isChanged = false;
   for (const stored of orders) {
     const checkedAt = await lastChange(indexer, stored.order.maker);
@@ -125,7 +128,8 @@ const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, ord
  */
 async function lastChange({ store }: Indexer, maker: string): Promise<string> {
   const text = `select key from indexer_events where name = '${"FeeSet" satisfies EventName<MarketplaceAbi>}' order by key desc limit 1`;
-  const [[fee], named] = [await store.query<{ key: string }>(text), await store.lastChainEvent(maker)];
+  const [fee] = await store.query<{ key: string }>(text);
+  const named = await store.lastChainEvent(maker);
   return fee !== undefined && fee.key > named ? fee.key : named;
 }
 

@@ -69,26 +69,29 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
   if (/^\d{1,15}$/.test(text)) {
     for (const [lane, { chainId, remote }] of await store.entitiesUnder("lane")) {
       const message = await messageAt(store, lane, Number(text));
-      if (message)
+      if (message) {
         found.push({
           kind: "messages",
           id: message.id,
           label: `Message ${text} from ${nameOf(chainId)} to ${nameOf(remote)}`,
         });
+      }
     }
     const isTable = await byEvent({ subject: `table:${text}` }, { kind: "tables", id: text, label: `Table ${text}` });
     const [leaf] = isTable ? [] : await leavesWhere(store, "leaf = ?", [Number(text)]);
     if (leaf) found.push({ kind: "leaves", id: text, label: `${leaf.kind} ${text} on layer 2` });
   } else if (!isHash) {
     for (const { symbol, name, address, chainId } of (await store.entitiesUnder("token")).values()) {
-      if (`${symbol} ${name}`.toLowerCase().includes(text))
+      if (`${symbol} ${name}`.toLowerCase().includes(text)) {
         found.push({ kind: "addresses", id: address, label: `Token ${symbol} (${name}) on ${nameOf(chainId)}` });
+      }
     }
     for (const { config } of chains) {
       for (const [name, { address }] of Object.entries(config.contracts)) {
         // The vault holds all BNB of layer 2.
-        if (name.toLowerCase().includes(text) || (name === "RollupVault" && /^t?bnb$/.test(text)))
+        if (name.toLowerCase().includes(text) || (name === "RollupVault" && /^t?bnb$/.test(text))) {
           found.push({ kind: "addresses", id: address, label: `Contract ${name} on ${config.name}` });
+        }
       }
     }
   }

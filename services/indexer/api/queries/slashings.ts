@@ -32,8 +32,15 @@ export async function slashingOf(
     [transaction, key, name],
   );
   return {
-    ...{ key, block, time, transaction, offence: Number(offence) },
-    ...{ operator, signer, evidence, deposit: amount },
+    key,
+    block,
+    time,
+    transaction,
+    offence: Number(offence),
+    operator,
+    signer,
+    evidence,
+    deposit: amount,
     bond: loss !== undefined && loss.args.validator === operator ? loss.args.amount : "0",
   };
 }

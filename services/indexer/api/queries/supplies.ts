@@ -26,12 +26,10 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   );
   const entitiesOf = <Kind extends keyof Entities>(wanted: Kind) =>
     new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]]));
-  const [tokens, cursors, lanes, arrivals] = [
-    entitiesOf("token"),
-    entitiesOf("cursor"),
-    entitiesOf("lane"),
-    entitiesOf("arrival"),
-  ];
+  const tokens = entitiesOf("token");
+  const cursors = entitiesOf("cursor");
+  const lanes = entitiesOf("lane");
+  const arrivals = entitiesOf("arrival");
   const unread = [...arrivals].filter(([id, { time }]) => {
     const { source, target, seq } = partsOfId(id);
     return (
@@ -52,15 +50,13 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
       (excess === 0n || arrivals.size < MAX_ARRIVALS);
     const forgedAt = unmatched.flatMap(({ token, time }) => (ids.includes(token) ? [time] : []));
     return {
-      ...{
-        symbol,
-        name,
-        decimals,
-        backing: `${total("backing")}`,
-        onTheWay: `${total("onTheWay")}`,
-        early: `${early}`,
-        excess: `${excess}`,
-      },
+      symbol,
+      name,
+      decimals,
+      backing: `${total("backing")}`,
+      onTheWay: `${total("onTheWay")}`,
+      early: `${early}`,
+      excess: `${excess}`,
       contracts: family.map(({ chainId, address, contract, backing, supply, pausedSince }) => ({
         chainId,
         address,

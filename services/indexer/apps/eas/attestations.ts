@@ -39,8 +39,9 @@ export async function readAttestations(
     for (const [at, { uid, tries }] of waiting.entries()) {
       const response = responses[at];
       // An RPC endpoint that lags behind the indexed blocks returns an all-zero attestation.
-      if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value)))
+      if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value))) {
         continue;
+      }
       const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
       await inner.query("update indexer_attestations set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
@@ -61,7 +62,8 @@ async function settle(store: IndexerStore, raw: RawAttestation): Promise<boolean
     readonly depth: unknown;
   }>("select body, origin, depth from indexer_attestations where uid = ?", [raw.refUID]);
   if (earlier?.body === null) return false;
-  const [attestation, depth] = [decodeAttestation(raw), Number(earlier?.depth ?? 0) + 1];
+  const attestation = decodeAttestation(raw);
+  const depth = Number(earlier?.depth ?? 0) + 1;
   const before = earlier && (JSON.parse(earlier.body) as EasAttestation);
   if (
     !attestation ||
@@ -74,11 +76,17 @@ async function settle(store: IndexerStore, raw: RawAttestation): Promise<boolean
   const { uid, kind, writer, subject = "", refersTo = "", lot = "", document = "" } = attestation;
   const origin = kind === "trace" ? (earlier?.origin ?? writer) : undefined;
   const columns = {
-    ...{ kind, writer, subject, refers_to: refersTo, lot, document, depth, origin: origin ?? "" },
-    ...{
-      expires_at: attestation.expires ?? ATTESTATION_LIMITS.lastTime,
-      body: JSON.stringify({ ...attestation, origin, revoked: undefined }),
-    },
+    kind,
+    writer,
+    subject,
+    refers_to: refersTo,
+    lot,
+    document,
+    depth,
+    origin: origin ?? "",
+
+    expires_at: attestation.expires ?? ATTESTATION_LIMITS.lastTime,
+    body: JSON.stringify({ ...attestation, origin, revoked: undefined }),
   };
   const assignments = Object.keys(columns).map((column) => `${column} = ?`);
   await store.query(`update indexer_attestations set ${assignments.join()} where uid = ?`, [

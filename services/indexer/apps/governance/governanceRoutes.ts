@@ -15,7 +15,8 @@ const EXECUTION_SLOT = toBeHex(3, 32);
 type Row = Record<"key" | "body" | "content", string> & Record<"deadline" | "eta", bigint | number>;
 const proposalOf = ({ body, deadline, eta }: Row): api.IndexedProposal => ({
   ...(JSON.parse(body) as api.IndexedProposal),
-  ...{ deadline: Number(deadline), eta: Number(eta) },
+  deadline: Number(deadline),
+  eta: Number(eta),
 });
 const rowsOf = ({ store }: Indexer, rest: string, parameter: string | number): Promise<Row[]> =>
   store.query<Row>(`select key, body, deadline, eta from indexer_proposals where ${rest}`, [parameter]);
@@ -56,9 +57,12 @@ const simulated = {
  * has the required role, and directly from the governor otherwise.
  */
 async function simulate({ home, abis }: Indexer, given: z.output<z.ZodObject<typeof simulated>>, signal: AbortSignal) {
-  const [{ to, data }, chain] = [given, known(home, "governor")];
-  const [selector, { AccessManager, StakeGovernor: own }] = [data.slice(0, 10), chain.config.contracts];
-  const [manager, governor] = [known(AccessManager, "access manager").address, known(own, "governor").address];
+  const { to, data } = given;
+  const chain = known(home, "governor");
+  const selector = data.slice(0, 10);
+  const { AccessManager, StakeGovernor: own } = chain.config.contracts;
+  const manager = known(AccessManager, "access manager").address;
+  const governor = known(own, "governor").address;
   const question = {
     to: manager,
     data: COUNCIL_ACCESS_MANAGER.encodeFunctionData("canCall", [governor, to, selector]),

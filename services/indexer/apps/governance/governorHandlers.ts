@@ -18,8 +18,9 @@ function countVotes({ changes, time }: Occurrence, account: string, by: bigint):
 
 /** Counts a delegation towards the voting units of both the delegator and the validator, who votes for its pool. */
 function countBond(event: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
-  for (const name of ["delegator", "validator"] as const)
+  for (const name of ["delegator", "validator"] as const) {
     countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
+  }
 }
 
 /** Handlers of `COSStaking` and `Delegation`, which track who has votes. */
@@ -45,25 +46,27 @@ export function governorHandlers(): Handlers<StakeGovernorAbi> {
     const { changes, text, number } = event;
     changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
     // Overridden votes are not subtracted, so this is at most twice the tally. It is only used for sorting.
-    if (SUPPORTS[number("support")] === "for")
+    if (SUPPORTS[number("support")] === "for") {
       set(event, "support = support + ?", Number(BigInt(text("weight")) / COS));
+    }
   };
   return {
     ProposalCreated(event) {
       const { changes, key, time: created, text, number } = event;
       const [line = ""] = descriptionText(text("description")).split("\n");
-      const [title, snapshot, deadline] = [line.slice(0, TITLE_CHARACTERS), number("voteStart"), number("voteEnd")];
+      const title = line.slice(0, TITLE_CHARACTERS);
+      const snapshot = number("voteStart");
+      const deadline = number("voteEnd");
       const body = { id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
       changes.run(
         "insert into indexer_proposals values (?, ?, 0, ?, 0, ?, ?, ?)",
-        ...[
-          idOf(event),
-          key,
-          deadline,
-          deadline + EXPIRY_SECONDS,
-          JSON.stringify(body),
-          JSON.stringify(contentOf(event.data)),
-        ],
+
+        idOf(event),
+        key,
+        deadline,
+        deadline + EXPIRY_SECONDS,
+        JSON.stringify(body),
+        JSON.stringify(contentOf(event.data)),
       );
     },
     VoteCast: voted,

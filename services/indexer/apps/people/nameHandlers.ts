@@ -6,12 +6,16 @@ import type { Handlers } from "../../handlers/handler";
 /** Handlers of `Names`. */
 export const NAME_HANDLERS: Handlers<NamesAbi> = {
   NameCreated({ changes, text }) {
-    const [node, name, holder] = [text("node"), text("name"), text("holder")];
+    const node = text("node");
+    const name = text("name");
+    const holder = text("holder");
     changes.set("name", node, { name, holder });
     changes.update("outline", outlineOf(name), (oldest) => oldest ?? name);
   },
   Transfer({ changes, text }) {
-    const [node, from, holder] = [toBeHex(text("tokenId"), 32), text("from"), text("to")];
+    const node = toBeHex(text("tokenId"), 32);
+    const from = text("from");
+    const holder = text("to");
     changes.update("name", node, (known) => known && { ...known, holder });
     if (from !== ZeroAddress) changes.set("named", `${from}:${node}`, undefined);
     changes.set("named", `${holder}:${node}`, true);

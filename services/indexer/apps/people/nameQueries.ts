@@ -17,6 +17,7 @@ export async function shownNames({ store }: Indexer, accounts: readonly string[]
 export async function findName({ store }: Indexer, text: string): Promise<IndexedName | undefined> {
   const name = ensName(text);
   if (name === undefined) return undefined;
-  const [found, oldest] = [await store.entity("name", nodeOf(name)), await store.entity("outline", outlineOf(name))];
+  const found = await store.entity("name", nodeOf(name));
+  const oldest = await store.entity("outline", outlineOf(name));
   return { name, holder: found?.holder, resembles: oldest === name ? undefined : oldest };
 }

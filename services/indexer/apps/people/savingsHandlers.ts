@@ -49,11 +49,17 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   TxScheduled(event) {
     const { changes, args, text, number } = event;
     const call: IndexedScheduledTx["call"] = args.call.data.length > MAX_DATA_CHARACTERS ? undefined : args.call;
-    const [dueAt, everySeconds] = [number("dueAt"), number("everySeconds")];
+    const dueAt = number("dueAt");
+    const everySeconds = number("everySeconds");
     changes.run(
       "insert into indexer_scheduled_txs values (?, ?, ?, ?, ?, ?, ?)",
-      ...[text("safe"), number("txId"), Number(args.administers), Number(call !== undefined && call.tip !== "0")],
-      ...[dueAt, expiryOf(dueAt, number("runs"), everySeconds), JSON.stringify({ everySeconds, call })],
+      text("safe"),
+      number("txId"),
+      Number(args.administers),
+      Number(call !== undefined && call.tip !== "0"),
+      dueAt,
+      expiryOf(dueAt, number("runs"), everySeconds),
+      JSON.stringify({ everySeconds, call }),
     );
     acted(event);
   },
@@ -73,7 +79,8 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
     drop(event);
   },
   AllScheduledTxsCancelled(event) {
-    const [safe, by] = [event.text("safe"), event.text("by")];
+    const safe = event.text("safe");
+    const by = event.text("by");
     const isKey = "exists (select 1 from indexer_safes where safe = ? and holder = ?)";
     acted(event, by);
     event.changes.run(

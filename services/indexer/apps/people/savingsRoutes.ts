@@ -24,7 +24,10 @@ async function scheduledTxsOf(
   const text = `select * from indexer_scheduled_txs where expires_at > ? and ${rest}`;
   const rows = await indexer.store.query<ScheduledTxRow>(text, [await chainTime(indexer), ...parameters]);
   return rows.map(({ safe, id, administers, due, body }) => ({
-    ...{ safe, txId: Number(id), administers: Number(administers) === 1, dueAt: Number(due) },
+    safe,
+    txId: Number(id),
+    administers: Number(administers) === 1,
+    dueAt: Number(due),
     ...(JSON.parse(body) as Pick<IndexedScheduledTx, "everySeconds" | "call">),
   }));
 }

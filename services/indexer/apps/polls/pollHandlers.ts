@@ -8,7 +8,8 @@ import type { Handlers } from "../../handlers/handler";
 export const POLL_HANDLERS: Handlers<PollsAbi> = {
   PollCreated({ changes, args, key, text, number }) {
     const { question, members } = args.terms;
-    const [pollId, creator] = [text("pollId"), text("creator")];
+    const pollId = text("pollId");
+    const creator = text("creator");
     const rows = [...new Set([creator, ...members])].map((member) => {
       return [member, pollId, creator, Number(member === creator), number("registersUntil"), key];
     });

@@ -37,7 +37,8 @@ export const ASSET_HANDLERS: Handlers<GameAssetsAbi> = {
 /** Handlers of `World`. */
 export const WORLD_HANDLERS: Handlers<WorldAbi> = {
   ParcelClaimed({ changes, text, number }) {
-    const [x, y] = [number("x"), number("y")];
+    const x = number("x");
+    const y = number("y");
     changes.set("parcel", parcelId(x, y), { x, y, id: text("id"), holder: text("holder") });
     changes.set("land", text("id"), { x, y });
   },
@@ -46,7 +47,9 @@ export const WORLD_HANDLERS: Handlers<WorldAbi> = {
     changes.update("parcel", parcelId(number("x"), number("y")), (parcel) => parcel && { ...parcel, scene });
   },
   CreationPriced({ changes, definitions, text }) {
-    const [id, creator, price] = [text("itemId"), text("creator"), text("price")];
+    const id = text("itemId");
+    const creator = text("creator");
+    const price = text("price");
     // Publishing a creation defines its item in the same transaction.
     const defined = definitions.get(id);
     changes.update("creation", creationId(id), (creation) =>
@@ -72,7 +75,9 @@ type Closed = NonNullable<Entities["complaint"]["closed"]>;
 /** Handlers of `Files`. */
 export const FILES_HANDLERS: Handlers<FilesAbi> = {
   FilePinned({ changes, key, text, number }) {
-    const [account, digest, size] = [text("account"), text("digest"), number("size")];
+    const account = text("account");
+    const digest = text("digest");
+    const size = number("size");
     const list = (at: string, file: Entities["listed"] | undefined): void => {
       for (const scope of [ALL, account]) changes.set("listed", `${scope}:${at}`, file);
     };
@@ -85,7 +90,8 @@ export const FILES_HANDLERS: Handlers<FilesAbi> = {
     });
   },
   Complained({ changes, place, text, number }) {
-    const [id, subject] = [number("complaintId"), text("subject")];
+    const id = number("complaintId");
+    const subject = text("subject");
     const complaint = {
       id,
       subject,

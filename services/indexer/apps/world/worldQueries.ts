@@ -10,7 +10,8 @@ const PARCELS_AT_ONCE = 100;
 
 /** For each of the given subjects that moderation currently blocks, returns the time at which the block expires. */
 async function blocksOf(indexer: Indexer, subjects: readonly string[]): Promise<ReadonlyMap<string, number>> {
-  const [ends, now] = [await indexer.store.entities("blocked", subjects), await chainTime(indexer)];
+  const ends = await indexer.store.entities("blocked", subjects);
+  const now = await chainTime(indexer);
   return new Map([...ends].filter(([, until]) => until > now));
 }
 
@@ -45,7 +46,8 @@ async function forSale(indexer: Indexer, parcels: readonly Entities["parcel"][])
 
 export async function shownParcels(indexer: Indexer, parcels: readonly Entities["parcel"][]): Promise<IndexedParcel[]> {
   const subjects = parcels.map(({ id, scene }) => subjectsOf(id, scene?.cid));
-  const [blocked, offered] = [await blocksOf(indexer, subjects.flat()), await forSale(indexer, parcels)];
+  const blocked = await blocksOf(indexer, subjects.flat());
+  const offered = await forSale(indexer, parcels);
   return parcels.map(({ scene, ...parcel }, at) => {
     const isBlocked = subjects[at]?.some((subject) => blocked.has(subject)) === true;
     const isShown = !isBlocked && parcel.holder !== undefined;
@@ -72,10 +74,8 @@ export async function shownComplaints(
   const subjects = complaints.map(({ subject }) => subject);
   const ids = subjects.map((subject) => `${BigInt(subject)}`);
   const blocked = await blocksOf(indexer, subjects);
-  const [land, creations] = [
-    await indexer.store.entities("land", ids),
-    await indexer.store.entities("creation", ids.map(creationId)),
-  ];
+  const land = await indexer.store.entities("land", ids);
+  const creations = await indexer.store.entities("creation", ids.map(creationId));
   return complaints.map((complaint) => {
     const id = `${BigInt(complaint.subject)}`;
     const about = { parcel: land.get(id), isCreation: creations.get(creationId(id))?.id === id };

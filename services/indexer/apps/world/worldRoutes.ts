@@ -36,7 +36,8 @@ export const WORLD_ROUTES: readonly Route[] = [
     summary: "List the claimed parcels in a square around a position",
     cost: "live",
     input: {
-      ...{ x: coordinate.prefault("0"), y: coordinate.prefault("0") },
+      x: coordinate.prefault("0"),
+      y: coordinate.prefault("0"),
       radius: whole.refine((radius) => radius <= GRID_RADIUS, `expected 0 to ${GRID_RADIUS}`).prefault("2"),
     },
     output: z.array(api.parcelSchema),
@@ -101,7 +102,8 @@ export const WORLD_ROUTES: readonly Route[] = [
     input: PAGING,
     output: pageOf(api.blockedSchema),
     async handler(indexer, paging) {
-      const [{ rows, next }, now] = [await ascending(indexer, "blocked", "", paging), await chainTime(indexer)];
+      const { rows, next } = await ascending(indexer, "blocked", "", paging);
+      const now = await chainTime(indexer);
       return { rows: rows.flatMap(([subject, until]) => (until > now ? [{ subject, until }] : [])), next };
     },
   }),

@@ -51,7 +51,8 @@ export class Keeper {
   /** Checks each due scheduled transaction once. It makes no RPC requests if none is due. */
   async round(signal: AbortSignal): Promise<void> {
     const { dueScheduledTxs, barred, clock, log } = this.deps;
-    const [pauses, attempts] = [new Map<string, Pause>(), new Map<string, number>()];
+    const pauses = new Map<string, Pause>();
+    const attempts = new Map<string, number>();
     let before: string | undefined;
     do {
       const { rows, next } = await dueScheduledTxs(before, signal);
@@ -59,7 +60,8 @@ export class Keeper {
       for (const scheduledTx of rows) {
         const { safe, txId, dueAt } = scheduledTx;
         const name = `${safe}:${txId}:${dueAt}`;
-        const [pause, count] = [this.pauses.get(name), attempts.get(safe) ?? 0];
+        const pause = this.pauses.get(name);
+        const count = attempts.get(safe) ?? 0;
         if (pause !== undefined) pauses.set(name, pause);
         if (clock.monotonic() < (pause?.until ?? 0)) continue;
         if (count === ATTEMPTS || (await barred.has(safe))) {

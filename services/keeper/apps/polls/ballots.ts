@@ -46,7 +46,9 @@ export interface BallotDeps extends Pick<KeeperDeps, "request" | "visitors" | "t
 export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: AbortSignal): void {
   const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
   // Checking and sending have separate queues, so that invalid ballots do not delay valid ones.
-  const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
+  const checking = new FairQueue();
+  const sending = new FairQueue();
+  const waiting = new Map<string, number>();
   const funds = new ReadCache<Funds>(FUNDS_CACHE_MS, deps.clock);
   const check = async (request: BallotDeps["request"], call: TransactionCall): Promise<void> => {
     const paid = await payOf(request, call, signal);
@@ -146,8 +148,9 @@ async function fundsOf({ request, txManager }: BallotDeps, signal: AbortSignal):
 /** Throws PAY_TOO_LOW unless `paid` covers the call's gas limit, and KEEPER_BALANCE_LOW if the keeper cannot send it. */
 function requireProfit({ txManager, log }: BallotDeps, call: TransactionCall, paid: bigint, funds: Funds): void {
   const cost = call.gasLimit * funds.gasPrice;
-  if (paid < cost)
+  if (paid < cost) {
     throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
+  }
   // A transaction that the keeper cannot pay for would block all later nonces.
   if (funds.balance < 2n * cost) {
     log.warn(

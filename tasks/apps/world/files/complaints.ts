@@ -20,7 +20,8 @@ withCommonParams(task("files:complain", "Asks the arbiter to block or unblock a 
     const subject = parseSubject(args.subject);
     if (subject === undefined) throw new TaskError(`--subject ${args.subject}: expected a CID or an item ID.`);
     const data = files.interface.encodeFunctionData("complain", [subject, args.reason]);
-    const [to, fee] = [await files.getAddress(), await files.COMPLAINT_FEE()];
+    const to = await files.getAddress();
+    const fee = await files.COMPLAINT_FEE();
     const receipt = await submitPaid(session, `Complain about ${args.subject}`, { to, data }, cos, fee);
     const id = eventIn(receipt, files, FILES, "Complained").complaintId;
     session.say(`  Filed complaint ${id}. The fee is refunded unless the complaint is dismissed.`);

@@ -13,11 +13,13 @@ interface PinArgs extends CommonArgs {
 }
 
 async function fileOf({ file, unpin }: PinArgs): Promise<FileId> {
-  if ((file === undefined) === (unpin === undefined))
+  if ((file === undefined) === (unpin === undefined)) {
     throw new TaskError("Specify either --file to pin a file or --unpin to unpin one.");
+  }
   if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
-  if (unpin === undefined || !CID.test(unpin))
+  if (unpin === undefined || !CID.test(unpin)) {
     throw new TaskError(`--unpin ${unpin}: expected a CID, such as bafkrei…`);
+  }
   return { cid: unpin, size: 0 };
 }
 

@@ -62,8 +62,9 @@ describe("Mutual", () => {
       const opening = f.by(2).openClaim(1, 10, DOCUMENT);
       await emits(opening, "ClaimOpened", 1, accountAt(2), 1, f.token, 10, 0b11011, DOCUMENT);
       const openedAt = await time.latest();
-      for (const [voter, amount] of Object.entries({ 0: 8, 1: 0, 3: 10, 4: 5 }))
+      for (const [voter, amount] of Object.entries({ 0: 8, 1: 0, 3: 10, 4: 5 })) {
         await emits(f.by(+voter).vote(1, amount), "ClaimVoted", 1, accountAt(+voter), 1, f.token, amount);
+      }
       await time.increase(7 * DAY);
       const settling = await f.mutual.settle(1);
       for (const payer of [0, 1, 3, 4]) await emits(settling, "ClaimShared", 1, accountAt(payer), 1, f.token, 5);
@@ -192,7 +193,8 @@ describe("Mutual", () => {
 
   describe("a dishonest majority", () => {
     it("takes at most the cap in any 30 days [COVER-2]", async () => {
-      const [first, second] = [await pay(60), await pay(40)];
+      const first = await pay(60);
+      const second = await pay(40);
       const left = [];
       for (const moment of [first - 1, first, second - 1, second]) {
         await time.increaseTo(moment + 30 * DAY);
@@ -271,14 +273,17 @@ describe("Mutual", () => {
     });
 
     it("needs a token, a cap, a name, and 2 to 63 different friends", async () => {
-      const [createClub, two] = [f.by(0).createClub.staticCall, accountsAt(1, 2)];
+      const createClub = f.by(0).createClub.staticCall;
+      const two = accountsAt(1, 2);
       await rejected(createClub(accountAt(9), 1, "x", two), "InvalidClubTerms");
       await rejected(createClub(f.token, 0, "x", two), "InvalidClubTerms");
       for (const bytes of [0, 65]) await rejected(createClub(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
-      for (const count of [1, 64])
+      for (const count of [1, 64]) {
         await rejected(createClub(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
-      for (const again of accountsAt(0, 2))
+      }
+      for (const again of accountsAt(0, 2)) {
         await rejected(createClub(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
+      }
       expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
     });
 
@@ -354,8 +359,9 @@ describe("Mutual", () => {
   describe("money", () => {
     it("comes in, and goes out at once as far as it is above the cap", async () => {
       await emits(f.by(0).deposit(1, 7), "CoverDeposited", 1, accountAt(0), f.token, 7);
-      for (const amount of [208, 9_999])
+      for (const amount of [208, 9_999]) {
         await rejected(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
+      }
       await emits(
         f.by(0).withdraw(1, 207, accountAt(9)),
         "CoverWithdrawn",
@@ -402,7 +408,8 @@ describe("Mutual", () => {
     it("does not move while a token's transfer runs", async () => {
       const token = await ethers.deployContract("HookedERC20Mock");
       await token.mint(await ethers.provider.getSigner(), 10_000);
-      const [clubId, abi] = [await clubIn(token, 0), f.mutual.interface];
+      const clubId = await clubIn(token, 0);
+      const abi = f.mutual.interface;
       await token.setAfter(f.mutual, abi.encodeFunctionData("deposit", [clubId, 0]));
       await rejected(f.by(0).withdraw(clubId, 1, accountAt(0)), "ReentrancyGuardReentrantCall");
       await token.setAfter(f.mutual, abi.encodeFunctionData("withdraw", [clubId, 0, accountAt(0)]));
@@ -412,7 +419,8 @@ describe("Mutual", () => {
 
   describe("a full club", () => {
     it("refuses a 65th member, and pays the largest cap with the vote of its last seat", async () => {
-      const [{ token, by, fund }, cap] = [await deployMutual(65), 2n ** 96n - 1n];
+      const { token, by, fund } = await deployMutual(65);
+      const cap = 2n ** 96n - 1n;
       await by(0).createClub(token, cap, "Full", accountsAt(1, 63));
       await by(0).admit(1, accountAt(64));
       for (let index = 1; index < 64; index++) await by(index).join(1);

@@ -36,10 +36,11 @@ describe("Distributions", function () {
     await factory.connect(of.alice).createQSC(paramsOf(of, { holdings }), code);
     for (const [at, row] of rows.entries()) {
       const wallet = Vesting__factory.connect(holdings[at]!.account, ethers.provider);
-      for (const moment of [-1, 0, 99, 100, 333, 999, 1_000, 2_000].map((seconds) => row.start + seconds))
+      for (const moment of [-1, 0, 99, 100, 333, 999, 1_000, 2_000].map((seconds) => row.start + seconds)) {
         expect(await wallet["vestedAmount(address,uint64)"](token, moment)).to.equal(
           row.amount - lockedAt(row, moment),
         );
+      }
     }
   });
 

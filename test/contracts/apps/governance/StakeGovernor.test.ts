@@ -8,17 +8,17 @@ import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../../prot
 import { DAY, at, nextEpochStart, now, type Account } from "../../../support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../support/contracts/governance";
 
-const [AGAINST, FOR, ABSTAIN] = [0, 1, 2];
+const AGAINST = 0;
+const FOR = 1;
+const ABSTAIN = 2;
 const WEEK = 7n * DAY;
 
 /** Pool A has 5 M of its own, 3 M of Dan's and 2 M of Eve's; pool B 5 M of its own and 1 M of Dan's. Pia pledges 4 M. */
 async function locked() {
   const fixture = await deployGovernor();
   const { delegation, pledges, validators, delegators } = fixture;
-  const [[a, b], [dan, eve, pia, zoe]] = [
-    validators as [Account, Account],
-    delegators as [Account, Account, Account, Account],
-  ];
+  const [a, b] = validators as [Account, Account];
+  const [dan, eve, pia, zoe] = delegators as [Account, Account, Account, Account];
   const bonds = [
     [a, a, 5],
     [b, b, 5],
@@ -117,7 +117,8 @@ describe("StakeGovernor", () => {
     it("adds delegated pledges, a validator's pool, and the bonds that a voter names", async () => {
       await f.pledges.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
-      const [moment, both] = [await now(), voteParams([f.a.address, f.b.address, toBeHex(1, 20)])];
+      const moment = await now();
+      const both = voteParams([f.a.address, f.b.address, toBeHex(1, 20)]);
       await time.increase(1);
       expect(await f.governor.getVotesWithParams(f.a.address, moment, voteParams([f.b.address]))).to.equal(
         millions(15),
@@ -139,8 +140,9 @@ describe("StakeGovernor", () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
       const proposal = await opened();
-      for (const voter of [f.pia, f.eve])
+      for (const voter of [f.pia, f.eve]) {
         await expect(proposal.vote(voter, FOR, f.a)).to.be.revertedWithCustomError(f.governor, "NoVotes");
+      }
       await proposal.vote(f.a, FOR);
       expect(await tallyOf(proposal)).to.deep.equal([0, 8, 0]);
     });
@@ -263,8 +265,9 @@ describe("StakeGovernor", () => {
       for (const [voter, support] of [
         [f.a, FOR],
         [f.b, AGAINST],
-      ] as const)
+      ] as const) {
         await proposal.vote(voter, support);
+      }
       await at(end - 5n);
       await proposal.vote(f.pia, AGAINST);
       expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end - 5n + DAY);
@@ -302,7 +305,8 @@ describe("StakeGovernor", () => {
 
     it("is cancelled with any of its calls in the access manager, also if another one schedules that again [GOV-4]", async () => {
       const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
-      const [first, second] = [await propose(f.governor, f.b.signer, calls), await opened()];
+      const first = await propose(f.governor, f.b.signer, calls);
+      const second = await opened();
       for (const { vote } of [first, second]) await vote(f.a, FOR);
       await second.close();
       await f.governor.queue(...first.args);
@@ -384,7 +388,8 @@ describe("StakeGovernor", () => {
     });
 
     it("can propose with exactly the threshold, staked in the last second before the checkpoint [GOV-7]", async () => {
-      const [checkpoint, threshold] = [await nextEpochStart(), await f.governor.proposalThreshold()];
+      const checkpoint = await nextEpochStart();
+      const threshold = await f.governor.proposalThreshold();
       await at(checkpoint - 1n);
       await f.pledges.connect(f.zoe.signer).pledge(0, threshold, 0);
       const { id } = await proposing(f.zoe);
@@ -395,8 +400,9 @@ describe("StakeGovernor", () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
       await f.delegation.connect(f.b.signer).undelegate(f.b.address, millions(5));
-      for (const account of [f.eve, f.pia, f.b])
+      for (const account of [f.eve, f.pia, f.b]) {
         await expect(proposing(account)).to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes");
+      }
     });
   });
 
@@ -407,13 +413,14 @@ describe("StakeGovernor", () => {
       await time.increase(1);
     }
 
-    for (const [steps, state] of ["pending", "active", "succeeded", "queued"].entries())
+    for (const [steps, state] of ["pending", "active", "succeeded", "queued"].entries()) {
       it(`can be cancelled by anyone while it is ${state} [GOV-8]`, async () => {
         await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
         const proposal = await propose(f.governor, f.b.signer, [setting()]);
         const voting = () => proposal.open().then(() => proposal.vote(f.a, FOR));
-        for (const step of [voting, proposal.close, () => f.governor.queue(...proposal.args)].slice(0, steps))
+        for (const step of [voting, proposal.close, () => f.governor.queue(...proposal.args)].slice(0, steps)) {
           await step();
+        }
         const canCancel = () => f.governor.canCancel(proposal.id, f.zoe.address);
         await lowerTo(millions(1));
         expect([await stateOf(proposal), await canCancel()]).to.deep.equal([state, false]);
@@ -424,6 +431,7 @@ describe("StakeGovernor", () => {
         const operation = await f.manager.hashOperation(f.governor, f.delegation, setting().data);
         expect(await f.manager.getSchedule(operation)).to.equal(0);
       });
+    }
 
     it("stays defeated once it has lost", async () => {
       const proposal = await propose(f.governor, f.pia.signer, [setting()]);

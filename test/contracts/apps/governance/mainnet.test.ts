@@ -5,15 +5,20 @@ import { ethers } from "hardhat";
 import { callTo, millions, propose } from "../../../support/contracts/governance";
 import { deployMainnet, fundedAccount, giveCos } from "../../../support/scenes/mainnet";
 
-const [AGAINST, FOR] = [0, 1];
+const AGAINST = 0;
+const FOR = 1;
 const DAY = 86_400;
 
 /** An attacker has staked the proposal threshold, and a holder has delegated the quorum to a validator. */
 async function staked() {
   const mainnet = await deployMainnet();
   const { deployment, operators } = mainnet;
-  const [governor, staking, delegation] = [deployment.governor!, deployment.cosStaking!, deployment.delegation!];
-  const [attacker, holder, validator] = [await fundedAccount("attacker"), await fundedAccount("holder"), operators[0]!];
+  const governor = deployment.governor!;
+  const staking = deployment.cosStaking!;
+  const delegation = deployment.delegation!;
+  const attacker = await fundedAccount("attacker");
+  const holder = await fundedAccount("holder");
+  const validator = operators[0]!;
   const { threshold, quorum } = await governor.rules();
   await giveCos(mainnet, attacker, threshold);
   await deployment.token!.cos.connect(attacker).approve(staking, threshold);
@@ -55,7 +60,8 @@ describe("Attacks on the governor, with the mainnet values", () => {
 
   it("a validator that is slashed after the snapshot cannot vote, but its delegator can [GOV-9]", async () => {
     const { deployment, governor, attesters, holder, validator, proposing } = await loadFixture(staked);
-    const [registry, proposal] = [deployment.validatorRegistry!, await proposing(validator)];
+    const registry = deployment.validatorRegistry!;
+    const proposal = await proposing(validator);
     await proposal.open();
     await setBalance(await registry.slashing(), parseEther("1"));
     const slashing = await ethers.getImpersonatedSigner(await registry.slashing());

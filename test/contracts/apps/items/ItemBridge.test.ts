@@ -217,7 +217,8 @@ describe("ItemBridge", () => {
 
     it("obeys only well-formed messages of the counterpart, from the gateway", async () => {
       const { lockbox, bridged } = f;
-      const [payload, error] = [payloadOf(f.potion, 1n), "ERC7786RecipientUnauthorizedGateway"];
+      const payload = payloadOf(f.potion, 1n);
+      const error = "ERC7786RecipientUnauthorizedGateway";
       await expect(forge(payload, REMOTE, f.bob)).to.be.revertedWithCustomError(lockbox, error);
       await expect(
         bridged.receiveMessage(ZeroHash, at(HOME, { address: `${lockbox.target}` }), payload),
@@ -286,7 +287,8 @@ describe("ItemBridge", () => {
       const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
       await leave(hero + 1n, 1n);
       await comeBack(hero + 1n, 1n);
-      const [first, second] = [await fail(1n), await fail(2n)];
+      const first = await fail(1n);
+      const second = await fail(2n);
       await lockbox.reclaim(second, alice, REMOTE, hero + 2n, 1n, alice);
       expect(await roomAtHome(hero)).to.equal(20n);
       await lockbox.reclaim(first, alice, REMOTE, hero + 1n, 1n, alice);

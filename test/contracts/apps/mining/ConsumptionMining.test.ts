@@ -7,7 +7,8 @@ import { actors, paramsOf } from "../../../support/contracts/qsc";
 import { DAY } from "../../../support/contracts/token";
 
 const whole = (amount: number): bigint => parseEther(`${amount}`);
-const [NO_BILL, BILL] = [toBeHex(0, 16), toBeHex(7, 16)];
+const NO_BILL = toBeHex(0, 16);
+const BILL = toBeHex(7, 16);
 
 /** A programme with a ceiling of 2 and a daily issue of 1,000. It has 1,500 to mine, and a reserve of 150. */
 async function funded() {
@@ -173,8 +174,9 @@ describe("ConsumptionMining", () => {
       const { mining, cos, other, operator, dealer, rejects } = await loadFixture(funded);
       const revertsWithCaller = toBeHex(0xbad, 20);
       await setCode(revertsWithCaller, "0x325f5260205ffd");
-      for (const token of [other, cos, dealer, ZeroAddress, revertsWithCaller])
+      for (const token of [other, cos, dealer, ZeroAddress, revertsWithCaller]) {
         await rejects(mining.connect(dealer).create(token, dealer, 1, 1), "NotTokenOwner", dealer);
+      }
       await rejects(mining.create(other, ZeroAddress, 1, 1), "IncompleteCampaign");
       await rejects(mining.create(other, dealer, 0, 2), "IncompleteCampaign");
       await rejects(mining.create(other, dealer, 2, 0), "IncompleteCampaign");
@@ -210,7 +212,8 @@ describe("ConsumptionMining", () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setFee(100);
-      const [held, own] = [await token.balanceOf(mining), await token.balanceOf(operator)];
+      const held = await token.balanceOf(mining);
+      const own = await token.balanceOf(operator);
       await rejects(mining.lock(token, 100), "TokenTookFee", held + 99n, held + 100n);
       await rejects(mining.fund(token, 100, 0), "TokenTookFee", held + 99n, held + 100n);
       await rejects(mining.unlock(token, 100, false), "TokenTookFee", own + 99n, own + 100n);
@@ -221,7 +224,8 @@ describe("ConsumptionMining", () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setSurcharge(1);
-      const [held, own] = [await token.balanceOf(mining), await token.balanceOf(operator)];
+      const held = await token.balanceOf(mining);
+      const own = await token.balanceOf(operator);
       await rejects(mining.lock(token, 100), "TokenTookFee", own - 101n, own - 100n);
       await rejects(mining.unlock(token, 100, true), "TokenTookFee", held - 101n, held - 100n);
     });

@@ -33,8 +33,9 @@ describe("Names", () => {
   it("refuse other characters, lengths and hyphens, and the beginning of an address", async () => {
     const { names, giver, bob } = await loaded();
     const besideValid = ["ad`", "ad{", "ad/", "ad:", "a.b", "a,b"];
-    for (const label of ["", "ab", "a".repeat(33), "Ada", "аda", "-ab", "ab-", "a--b", "0xa", ...besideValid])
+    for (const label of ["", "ab", "a".repeat(33), "Ada", "аda", "-ab", "ab-", "a--b", "0xa", ...besideValid]) {
       await expect(names.priceOf(label), label).to.be.revertedWithCustomError(names, "InvalidLabel").withArgs(label);
+    }
     await expect(buyName(names, bob, "Ada")).to.be.revertedWithCustomError(names, "InvalidLabel");
     await expect(giver.give(DICE, "Ada", bob, 0, "0x")).to.be.revertedWithCustomError(names, "InvalidLabel");
   });
@@ -54,7 +55,8 @@ describe("Names", () => {
 
   it("are bought from ten seconds to a day after their commitment, which nobody can renew meanwhile", async () => {
     const { names, alice, bob } = await loaded();
-    const [commitment, buyer] = [commitmentOf("ada", bob.address), names.connect(bob)];
+    const commitment = commitmentOf("ada", bob.address);
+    const buyer = names.connect(bob);
     const register = async (at: number) => (await time.setNextBlockTimestamp(at), buyer.register("ada", bob, SECRET));
     await expect(buyer.commit(commitment)).to.emit(names, "NameCommitted").withArgs(commitment);
     const first = await time.latest();
@@ -124,10 +126,11 @@ describe("Names", () => {
       ["eve", bob, deadline],
       ["ada", carol, deadline],
       ["ada", bob, deadline + 1],
-    ] as const)
+    ] as const) {
       await expect(giver.give(DICE, label, to, until, consent))
         .to.be.revertedWithCustomError(names, "InvalidConsent")
         .withArgs(to);
+    }
     await time.setNextBlockTimestamp(deadline);
     await expect(giver.give(DICE, "ada", bob, deadline, consent))
       .to.emit(names, "PrimaryNameSet")

@@ -10,7 +10,10 @@ const [NEW_OWNER, OTHER, SHOP] = ["heir", "other", "shop"].map((name) => getAddr
   string,
 ];
 const SENTINEL = toBeHex(1, 20);
-const [HOUR, MONTH, WINDOW, NOTICE] = [3_600, 30 * DAY, 14 * DAY, 7 * DAY];
+const HOUR = 3_600;
+const MONTH = 30 * DAY;
+const WINDOW = 14 * DAY;
+const NOTICE = 7 * DAY;
 const MIN_IDLE = 90 * DAY;
 const RENT = { to: SHOP, value: parseEther("2"), data: "0x", tip: 7n };
 
@@ -71,11 +74,13 @@ describe("SavingsModule", () => {
       () => by.schedule(safe, RENT, 0, 0, 1),
       () => by.checkIn(safe),
     ];
-    for (const act of acts(module.connect(bob)))
+    for (const act of acts(module.connect(bob))) {
       await expect(act()).to.be.revertedWithCustomError(module, "NotSavingsKey").withArgs(bob);
+    }
     await own.getFunction("swapOwner")(SENTINEL, alice, NEW_OWNER);
-    for (const act of [...acts(key), () => key.cancel(safe, 1), () => key.cancelAll(safe)])
+    for (const act of [...acts(key), () => key.cancel(safe, 1), () => key.cancelAll(safe)]) {
       await expect(act()).to.be.revertedWithCustomError(module, "NotSafeOwner").withArgs(alice);
+    }
   });
 
   describe("the allowance", () => {
@@ -172,17 +177,19 @@ describe("SavingsModule", () => {
       for (const [every, runs] of [
         [HOUR, 0],
         [HOUR - 1, 2],
-      ] as const)
+      ] as const) {
         await expect(key.schedule(safe, RENT, 0, every, runs))
           .to.be.revertedWithCustomError(module, "InvalidRepetition")
           .withArgs(runs, every);
+      }
       await expect(key.schedule(safe, RENT, 0, HOUR, 2)).to.emit(module, "TxScheduled");
     });
 
     it("waits thirty days and runs once if it calls the Safe or the module [SAVINGS-3]", async () => {
       const { module, key, safe, since } = await loadFixture(deploySavings);
       for (const [index, to] of [safe, await module.getAddress()].entries()) {
-        const [call, now] = [{ ...RENT, to }, since + 100 * (index + 1)];
+        const call = { ...RENT, to };
+        const now = since + 100 * (index + 1);
         await expect(at(now, () => key.schedule(safe, call, now + DAY, 0, 1)))
           .to.emit(module, "TxScheduled")
           .withArgs(safe, index + 1, Object.values(call), now + MONTH, 0, 1, true);
@@ -277,21 +284,24 @@ describe("SavingsModule", () => {
   describe("a recovery", () => {
     it("begins after the idle time, by a partner, for a new account [SAVINGS-4]", async () => {
       const { module, safe, admin, alice, bob, carol, since } = await loadFixture(deploySavings);
-      const [partner, idleAt] = [module.connect(bob), since + IDLE];
+      const partner = module.connect(bob);
+      const idleAt = since + IDLE;
       await expect(at(idleAt - 1, () => partner.voteForRecovery(safe, NEW_OWNER)))
         .to.be.revertedWithCustomError(module, "KeyNotIdle")
         .withArgs(idleAt - 1, idleAt);
       await expect(at(idleAt, () => partner.voteForRecovery(safe, NEW_OWNER)))
         .to.emit(module, "RecoveryVoteCast")
         .withArgs(safe, bob, NEW_OWNER, 0);
-      for (const account of [admin, alice])
+      for (const account of [admin, alice]) {
         await expect(module.connect(account).voteForRecovery(safe, NEW_OWNER))
           .to.be.revertedWithCustomError(module, "NotPartner")
           .withArgs(account);
-      for (const newOwner of [SENTINEL, safe, carol.address])
+      }
+      for (const newOwner of [SENTINEL, safe, carol.address]) {
         await expect(partner.voteForRecovery(safe, newOwner))
           .to.be.revertedWithCustomError(module, "InvalidNewOwner")
           .withArgs(newOwner);
+      }
     });
 
     it("cannot begin while a removal or a payment is pending, with the shortest idle time and longest delay [SAVINGS-5]", async () => {
@@ -389,7 +399,7 @@ describe("SavingsModule", () => {
       expect(await module.recoveryOf(safe)).to.deep.equal([ZeroAddress, 0]);
     });
 
-    for (const place of [1, 2])
+    for (const place of [1, 2]) {
       it(`replaces a key at place ${place} of the owners`, async () => {
         const { module, safe, own, asSafe, alice, bob, carol } = await loadFixture(deploySavings);
         const owners = [alice, bob, carol];
@@ -405,6 +415,7 @@ describe("SavingsModule", () => {
           owners.map(({ address }) => address).with(place, NEW_OWNER),
         );
       });
+    }
 
     it("ends at any act of the key, and at none of a partner [SAVINGS-4]", async () => {
       const { module, key, safe, bob, readyAt } = await loadFixture(agreed);

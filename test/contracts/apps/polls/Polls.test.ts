@@ -10,7 +10,9 @@ import * as support from "../../../support/contracts/polls";
 import { POLL_VECTORS as VECTORS } from "../../../support/pollVectors";
 
 const { PAYEE, REGISTRATION_SECONDS, VOTING_SECONDS, createPoll, deployPolls, membersOf, termsOf } = support;
-const [REGISTRATION, VOTING, ENDED] = [0, 1, 2];
+const REGISTRATION = 0;
+const VOTING = 1;
+const ENDED = 2;
 const { Fp, Fn } = bn254.G1.Point;
 /** Code that refuses every call, and burns its gas. */
 const REVERTING = "0xfe";
@@ -48,10 +50,12 @@ describe("Polls", () => {
     await setCode(contract, await ethers.provider.getCode(await deployPolls()));
     const polls = await ethers.getContractAt("Polls", contract, await senderAt(creator));
     await polls.create(terms);
-    for (const [seat, each] of registrations.entries())
+    for (const [seat, each] of registrations.entries()) {
       await polls.connect(await senderAt(each.member)).register(pollId, { ...each, seat, payee: PAYEE, consent: "0x" });
-    for (const { fault, error, ballot } of refused)
+    }
+    for (const { fault, error, ballot } of refused) {
       await expect(polls.vote.staticCall(pollId, ballot), fault).to.be.revertedWithCustomError(polls, error);
+    }
     await polls.vote(pollId, ballots[0]);
     await expect(polls.vote(pollId, repeated)).to.be.revertedWithCustomError(polls, "TagUsed");
     for (const ballot of ballots.slice(1)) await polls.vote(pollId, ballot);
@@ -94,10 +98,11 @@ describe("Polls", () => {
           const [created, pollId] = create(termsWith(length));
           expect(await created).to.equal(pollId);
         }
-        for (const length of [min - 1, max + 1])
+        for (const length of [min - 1, max + 1]) {
           await expect(create(termsWith(length))[0])
             .to.be.revertedWithCustomError(polls, "LengthOutOfRange")
             .withArgs(length, min, max);
+        }
       }
     });
 
@@ -108,14 +113,16 @@ describe("Polls", () => {
         [a, a, a],
         [b, a, a],
         [ZeroAddress, a, ZeroAddress],
-      ] as const)
+      ] as const) {
         await expect(polls.create({ ...terms, members: [first, second, ...others] }, { value: 618 }))
           .to.be.revertedWithCustomError(polls, "MembersNotAscending")
           .withArgs(wrong);
-      for (const value of [617, 619])
+      }
+      for (const value of [617, 619]) {
         await expect(polls.create({ ...terms, salt: id("again") }, { value }))
           .to.be.revertedWithCustomError(polls, "WrongPrepayment")
           .withArgs(value, 618);
+      }
     });
   });
 
@@ -130,19 +137,21 @@ describe("Polls", () => {
       await expect(sent).to.changeEtherBalance(PAYEE, 3);
       const { ring, registered } = await polls.pollOf(pollId);
       expect([ring, registered]).to.deep.equal([ringOf(5).map(({ x, y }) => [x, y]), 0b11111]);
-      for (const again of [await registrationOf(0, { secret: 7n }), fifth, { ...fifth, seat: 6 }])
+      for (const again of [await registrationOf(0, { secret: 7n }), fifth, { ...fifth, seat: 6 }]) {
         await expect(polls.register(pollId, again))
           .to.be.revertedWithCustomError(polls, "SeatNotOpen")
           .withArgs(again.seat);
+      }
     });
 
     it("needs the member's consent to key and payee [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, registrationOf } = await loadFixture(fourOfSix);
       const other = await registrationOf(4, { secret: 7n });
-      for (const change of [{ consent: "0x" }, { consent: other.consent }, { payee: ZeroAddress }])
+      for (const change of [{ consent: "0x" }, { consent: other.consent }, { payee: ZeroAddress }]) {
         await expect(polls.register(pollId, { ...fifth, ...change }))
           .to.be.revertedWithCustomError(polls, "NoMemberConsent")
           .withArgs(terms.members[4]);
+      }
     });
 
     it("lets no member take another's key, and no bad key into the ring [POLL-2]", async () => {
@@ -152,19 +161,22 @@ describe("Polls", () => {
       const proofOf = (secret: bigint, at = place) => proveKey(secret, at, thief.address);
       const own = proofOf(7n);
       const unproven = [{}, { ...own, response: own.response + Fn.ORDER }, proofOf(7n, { ...place, pollId: ZeroHash })];
-      for (const given of unproven)
+      for (const given of unproven) {
         await expect(register(given)).to.be.revertedWithCustomError(polls, "RingKeyNotProven");
-      for (const secret of [secretOf(0), Fn.neg(secretOf(0))])
+      }
+      for (const secret of [secretOf(0), Fn.neg(secretOf(0))]) {
         await expect(register(proofOf(secret))).to.be.revertedWithCustomError(polls, "RingKeyRepeated");
+      }
       for (const [x, y] of [
         [0n, 0n],
         [1n, 3n],
         [1n + Fp.ORDER, 2n],
         [1n, 2n + Fp.ORDER],
-      ])
+      ]) {
         await expect(register({ key: { x, y } }))
           .to.be.revertedWithCustomError(polls, "InvalidCurvePoint")
           .withArgs(x, y);
+      }
       await polls.register(pollId, fifth);
       await register(own);
       expect(await polls.stageOf(pollId)).to.equal(VOTING);

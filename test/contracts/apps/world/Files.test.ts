@@ -48,13 +48,15 @@ describe("Files", () => {
     it("takes anybody's answer, and texts of at most 2,000 bytes", async () => {
       const { files, carol } = await loaded();
       await expect(files.connect(carol).respond(1, TEXT)).to.emit(files, "ComplaintResponded").withArgs(1, carol, TEXT);
-      for (const sent of [() => files.respond(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)])
+      for (const sent of [() => files.respond(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)]) {
         await expect(sent()).to.be.revertedWithCustomError(files, "TextTooLong").withArgs(2_001, 2_000);
+      }
     });
 
     it("is ruled by the arbiter alone, from the 7th day until the 45th [PIN-2]", async () => {
       const { files, bob, openedAt } = await loaded();
-      const [from, until] = [openedAt + 7n * DAY, openedAt + 45n * DAY];
+      const from = openedAt + 7n * DAY;
+      const until = openedAt + 45n * DAY;
       await expect(files.connect(bob).rule(1, true, UNTIL))
         .to.be.revertedWithCustomError(files, "AccessManagedUnauthorized")
         .withArgs(bob);
@@ -122,8 +124,9 @@ describe("Files", () => {
           () => files.rule(closed, true, 0),
           () => files.expireComplaint(closed),
           () => files.respond(closed, ""),
-        ])
+        ]) {
           await expect(sent()).to.be.revertedWithCustomError(files, "ComplaintNotOpen").withArgs(closed);
+        }
       }
     });
   });

@@ -80,8 +80,9 @@ describe("World", () => {
 
     it("comes from claims alone [WORLD-1]", async () => {
       const { world, assets, registry, game, land, admin, alice } = await loaded();
-      for (const sent of [() => assets.mint(admin, land, 1), () => assets.defineItem(game, params())])
+      for (const sent of [() => assets.mint(admin, land, 1), () => assets.defineItem(game, params())]) {
         await expect(sent()).to.be.revertedWithCustomError(assets, "NotAuthorizedForGame").withArgs(game, admin);
+      }
       await expect(world.connect(alice).buy(land, LAND_PRICE))
         .to.be.revertedWithCustomError(world, "NotForSale")
         .withArgs(land);
@@ -101,10 +102,11 @@ describe("World", () => {
         [alice, 1],
         [bob, 0],
         [bob, 2],
-      ] as const)
+      ] as const) {
         await expect(world.connect(by).build(x, 0, SCENE, 1))
           .to.be.revertedWithCustomError(world, "NotParcelHolder")
           .withArgs(by);
+      }
       await expect(world.connect(bob).build(1, 0, ZeroHash, 0))
         .to.emit(world, "ParcelBuilt")
         .withArgs(1, 0, bob, ZeroHash, 0);
@@ -124,7 +126,8 @@ describe("World", () => {
     it("pays its maker the price less the market's fee, up to its cap [WORLD-3]", async () => {
       const fixture = await loaded();
       const { world, assets, cos, alice, bob } = fixture;
-      const [price, fee] = [parseEther("100"), parseEther("2.5")];
+      const price = parseEther("100");
+      const fee = parseEther("2.5");
       const creation = await publish(fixture, price, { cap: 1 });
       const sent = await world.connect(bob).buy(creation, 2n * price);
       await expect(sent).to.emit(world, "CreationBought").withArgs(creation, bob, price, fee);
@@ -159,7 +162,8 @@ describe("World", () => {
     it("can be passed on unless it is bound", async () => {
       const fixture = await loaded();
       const { world, assets, bob, carol } = fixture;
-      const [model, ticket] = [await publish(fixture, 1n), await publish(fixture, 1n, { bound: true })];
+      const model = await publish(fixture, 1n);
+      const ticket = await publish(fixture, 1n, { bound: true });
       for (const creation of [model, ticket]) await world.connect(bob).buy(creation, 1);
       await assets.connect(bob).safeTransferFrom(bob, carol, model, 1, "0x");
       await expect(assets.connect(bob).safeTransferFrom(bob, carol, ticket, 1, "0x"))

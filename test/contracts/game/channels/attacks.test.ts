@@ -23,7 +23,8 @@ describe("StateChannels: attacks", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     // The cheat withholds version 2, which the victim has signed, and disputes version 1.
-    const [one, withheld] = [bout.state(), bout.state({ version: 2n, balances: [2n * DEPOSIT - 100n, 100n] })];
+    const one = bout.state();
+    const withheld = bout.state({ version: 2n, balances: [2n * DEPOSIT - 100n, 100n] });
     await bout.dispute(one);
     const after = puppet(1, MODE.runs, [0, 0]);
     await bout.play(one, 0, after);

@@ -73,7 +73,8 @@ describe("StateChannels: close", () => {
     const balances = [DEPOSIT, DEPOSIT];
     const [one, two] = fixture.keys as [Wallet, Wallet];
     const digest = closeDigest(bout.id, NEWEST, balances, fixture.domain);
-    const [first, second] = [signDigest(one, digest), signDigest(two, digest)];
+    const first = signDigest(one, digest);
+    const second = signDigest(two, digest);
     const close = (signatures: string) => fixture.channels.close(bout.struct, NEWEST, balances, signatures);
     for (const [signatures, length] of [
       ["0x", 0],

@@ -228,7 +228,13 @@ describe("StateChannels: deposits", () => {
       );
       const { gameId, rules, callGas, token, participants, challengeSeconds, lifeSeconds, nonce } = event!.args.channel;
       const told = {
-        ...{ gameId, rules, callGas, token, challengeSeconds, lifeSeconds, nonce },
+        gameId,
+        rules,
+        callGas,
+        token,
+        challengeSeconds,
+        lifeSeconds,
+        nonce,
         participants: participants.map(({ account, signer, deposit: amount }) => ({
           account,
           signer,

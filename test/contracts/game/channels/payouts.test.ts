@@ -215,7 +215,8 @@ describe("StateChannels: payouts", () => {
   it("add up where several channels keep some", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
-    const [one, two] = [await withContract(fixture), await withContract(fixture)];
+    const one = await withContract(fixture);
+    const two = await withContract(fixture);
     await party.setBehaviour(TAKES.reject);
     await one.close([DEPOSIT, DEPOSIT]);
     await two.close([1n, 2n * DEPOSIT - 1n]);

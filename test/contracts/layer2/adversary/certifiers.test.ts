@@ -100,7 +100,13 @@ describe("certifiers of a rollup", () => {
     for (const key of others) await store.rollup.sign(target, certificate, key);
     const sign = () => Promise.reject(new RelayerError("SIGNER_UNAVAILABLE", "down", { retriable: true }));
     const certifier = new Certifier(target, {
-      ...{ node, reader, txManager, store, clock: { monotonic: () => 0 }, emit: () => undefined, staggerMs: 0 },
+      node,
+      reader,
+      txManager,
+      store,
+      clock: { monotonic: () => 0 },
+      emit: () => undefined,
+      staggerMs: 0,
       epochs: new CertifierEpochs(await fixture.gateway.getAddress(), reader),
       view: new RollupView(target.rollup, reader),
       signers: [{ address: own!.address, sign }],
@@ -123,7 +129,12 @@ describe("certifiers of a rollup", () => {
     const submitted = new Promise<void>((resolve) => (onSubmit = resolve));
     const signed: bigint[] = [];
     const certifier = new Certifier(target, {
-      ...{ node, reader, store, clock: { monotonic: () => 0 }, emit: () => undefined, staggerMs: 0 },
+      node,
+      reader,
+      store,
+      clock: { monotonic: () => 0 },
+      emit: () => undefined,
+      staggerMs: 0,
       epochs: new CertifierEpochs(await fixture.gateway.getAddress(), reader),
       view: new RollupView(target.rollup, reader),
       signers: [{ address: keys[0]!.address, sign: async ({ number }) => signed.push(number) }],
@@ -209,7 +220,8 @@ describe("certifiers of a rollup", () => {
     const store = await Store.open({ sqlite: ":memory:" });
     const target = { chainId: 31_337n, rollup: `0x${"cd".repeat(20)}` };
     const signer = new KeySigner(Wallet.createRandom().privateKey);
-    const [one, other] = [`0x${"11".repeat(32)}`, `0x${"22".repeat(32)}`];
+    const one = `0x${"11".repeat(32)}`;
+    const other = `0x${"22".repeat(32)}`;
     const first = await store.rollup.sign(target, { batchHash: one, number: 5n, epoch: 1n }, signer);
     expect(await store.rollup.sign(target, { batchHash: one, number: 5n, epoch: 1n }, signer)).to.deep.equal(first);
     await store.rollup.sign(target, { batchHash: one, number: 5n, epoch: 2n }, signer);

@@ -104,7 +104,8 @@ type Call = Comparison["call"];
  * @param surplus Leaves that the witness contains although the segment does not read them.
  */
 async function callOf({ twins, ledger, time }: Scene, entry: Queued, surplus: readonly number[] = []): Promise<Call> {
-  const [entries, parts] = [[encodeL1QueueEntry(entry)], [encodeTransaction({ kind: "CollectFees", leaf: UNUSED })]];
+  const entries = [encodeL1QueueEntry(entry)];
+  const parts = [encodeTransaction({ kind: "CollectFees", leaf: UNUSED })];
   const segment = { wanted: 1, entries, parts, time, queueTime: time, movesHalt: NO_HALT, leftBehind: 0 };
   const { call, undo, difference, results } = await twins.execute(ledger, segment, { digests, crypto }, surplus);
   ledger.revert(undo);
@@ -142,8 +143,9 @@ async function expectVerifiedFirst(scene: Scene, entry: Queued): Promise<void> {
   // Without the entry, the first step of the execution reverts. Any other error was thus raised before it.
   const witness = { ...call[3], entries: [] };
   expect(await errorOf(scene, call, witness)).to.equal("L1QueueEntryMissing");
-  for (const forged of forgeriesOf(witness))
+  for (const forged of forgeriesOf(witness)) {
     expect(await errorOf(scene, call, forged), forged.leaves.map((leaf) => hexlify(leaf)).join()).to.equal("WrongRoot");
+  }
 }
 
 describe("a forged witness", () => {

@@ -18,7 +18,8 @@ import { NEVER, OPEN_TABLE, segmentOf } from "../../../support/layer2/ledger";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
 /** Sessions: a game that begins just before the halt, and one that waits for its second player. */
-const [RUNNING, WAITING] = [7, 8];
+const RUNNING = 7;
+const WAITING = 8;
 const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
 const JOIN = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance, validUntil: NEVER } as const;
 const MOVE = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) } as const;

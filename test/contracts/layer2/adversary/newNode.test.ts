@@ -127,7 +127,8 @@ describe("a new node of a rollup", () => {
       throw new RelayerError("DATA_UNAVAILABLE", "the block was pruned", { retriable: true });
     };
     const { runner } = await followed(scene, new SnapshotFiles(directory, 3_600n), [], {
-      ...{ reader, peers: () => (failures === 0 ? [] : [peer]) },
+      reader,
+      peers: () => (failures === 0 ? [] : [peer]),
       clock: { ...systemClock, monotonic: () => failures * 3_600_000 },
     });
     expect(runner.node?.replica.final.hash).to.equal(scene.layer2.latest.hash);

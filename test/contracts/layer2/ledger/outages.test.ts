@@ -19,7 +19,9 @@ import {
 } from "../../../support/layer2/scene";
 
 const { Applied, WrongTime, Malformed } = RESULT;
-const [TURN, LIFE, DAY] = [BigInt(MOVE_SECONDS), BigInt(LIFE_SECONDS), 86_400n];
+const TURN = BigInt(MOVE_SECONDS);
+const LIFE = BigInt(LIFE_SECONDS);
+const DAY = 86_400n;
 /** A state in which the rules give a missed turn to bob. */
 const ALICES_TURN = scripted("nothing", "finish", [0, 10_000]);
 const FAST = { moveSeconds: 60, lifeSeconds: 6_000 };
@@ -39,7 +41,8 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
 
   it("lets the rules judge a time-out for 15 minutes, and after them gives the turn again without using up life", async () => {
     const scene = await Scene.open();
-    const [prompt, late] = [await scene.start(ALICES_TURN), await scene.start(ALICES_TURN)];
+    const prompt = await scene.start(ALICES_TURN);
+    const late = await scene.start(ALICES_TURN);
     scene.time = DEADLINE + 900n;
     await scene.apply(timeOutOf(prompt));
     scene.time += 1n;
@@ -116,7 +119,8 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
 
   it("takes the poster's time-out at a fast table after a minute, and a forced one after an hour", async () => {
     const scene = await Scene.open();
-    const [posted, forced] = [await scene.start(ALICES_TURN, FAST), await scene.start(ALICES_TURN, FAST)];
+    const posted = await scene.start(ALICES_TURN, FAST);
+    const forced = await scene.start(ALICES_TURN, FAST);
     scene.time += 60n;
     expect(await scene.do(timeOutOf(posted))).to.equal(WrongTime);
     scene.time += 1n;
@@ -130,7 +134,8 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
   it("gives a player the rest of the turn after a halt, to the second, and the session the rest of its life", async () => {
     const scene = await Scene.open();
     scene.halt = { from: TIME + 10n, to: TIME + 10n + 30n * DAY, before: 500n };
-    const [responded, missed] = [await scene.start(), await scene.start(ALICES_TURN)];
+    const responded = await scene.start();
+    const missed = await scene.start(ALICES_TURN);
     scene.time = scene.halt.to + TURN - 10n;
     expect(await scene.do(timeOutOf(missed))).to.equal(WrongTime);
     await scene.apply(moveOf({ session: responded }));

@@ -245,7 +245,8 @@ describe("seats, in Solidity and in TypeScript", () => {
     const scene = await Scene.open();
     // Forced without a nonce, and reopened on the same terms: the opening differs all the same.
     await scene.consume(scene.forced(openOf()));
-    const [forced, signed] = [scene.forced(joinOf(), TIME + 900n), scene.signed(joinOf())];
+    const forced = scene.forced(joinOf(), TIME + 900n);
+    const signed = scene.signed(joinOf());
     await scene.consume(scene.forced(leaveOf()));
     expect(await reopen(scene, NEXT)).to.equal(Applied);
     expect(await scene.run([signed], { entries: [forced] })).to.deep.equal([NotAuthorized, NotAuthorized]);

@@ -61,8 +61,9 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     const unknown = [0, 22, 31, 32].map((type) => Uint8Array.of(type));
     const slots = [transferOf({ signerSlot: 5 }), { ...timeOutOf(), signerSlot: 1 }].map((some) => scene.signed(some));
     for (const part of [...unknown, ...slots]) expect(await scene.run([part, good])).to.deep.equal([]);
-    for (const length of [3, 8])
+    for (const length of [3, 8]) {
       expect(await scene.run([scene.signed(moveOf()).subarray(0, length)])).to.deep.equal([]);
+    }
   });
 
   it("ends a segment at the seventeenth transaction or entry, and at the meter", async () => {

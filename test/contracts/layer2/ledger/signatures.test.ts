@@ -71,7 +71,8 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     await scene.start(NOTHING, { signerSlot: 1 });
     for (const transaction of [withdrawalOf(), moveOf({ signerSlot: 1 })]) {
       const signed = scene.signed(transaction);
-      const [entry, forged] = [scene.queued(signed, EMIL), scene.queued(scene.signed(transaction, EMIL), ALICE)];
+      const entry = scene.queued(signed, EMIL);
+      const forged = scene.queued(scene.signed(transaction, EMIL), ALICE);
       expect(await scene.run([signed], { entries: [forged, entry, entry] })).to.deep.equal([
         NotAuthorized,
         Applied,
@@ -142,7 +143,8 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
 
   it("takes a forced move whose nonce anything else has used, but not beside the same seat's move for it", async () => {
     const scene = await Scene.open();
-    const [first, second] = [await scene.start(), await scene.start()];
+    const first = await scene.start();
+    const second = await scene.start();
     await scene.apply(transferOf(), transferOf());
     const kept = scene.signed(moveOf());
     const entries = [first, second, first].map((session) => scene.forced(moveOf({ session }), TIME, 1n));

@@ -83,7 +83,8 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     const scene = await Scene.open();
     await scene.start();
     scene.time = DEADLINE + 1n;
-    const [timeOut, entries] = [scene.signed(timeOutOf()), [depositOf(BOB, { balance: 4, amount: 1n })]];
+    const timeOut = scene.signed(timeOutOf());
+    const entries = [depositOf(BOB, { balance: 4, amount: 1n })];
     expect(await scene.run([timeOut], { entries, wanted: 0 })).to.deep.equal([WrongTime]);
     expect(await scene.run([timeOut], { wanted: 1 })).to.deep.equal([Applied, Applied]);
     expect(scene.amounts()).to.deep.equal([FUNDS, FUNDS + 1n]);

@@ -17,7 +17,8 @@ import {
 } from "../../../support/layer2/vault";
 import { loadSharedFixture } from "../../../support/sharedFixture";
 
-const [alice, bob] = [somebody(0), somebody(1)];
+const alice = somebody(0);
+const bob = somebody(1);
 
 /** Leaves of alice: account 1, BNB 2, item 5, allowance 6, an exit of 100 wei 7; of bob: account 3, gold 4. */
 async function posted() {

@@ -293,7 +293,8 @@ describe("RollupVault: exits", () => {
         await bankOf.deposit(BNB_ASSET, 500n, burner);
         await bankOf.post();
         const frozen = await bankOf.freeze();
-        const [balance, account] = [bankOf.proof(2), bankOf.proof(1)];
+        const balance = bankOf.proof(2);
+        const account = bankOf.proof(1);
         const used = await bank.escape.estimateGas(frozen, balance, account);
         expect(used).to.be.lessThan(400_000n);
         await expect(bank.escape(frozen, balance, account, { gasLimit: 140_000 })).to.be.revertedWithCustomError(
@@ -391,7 +392,9 @@ describe("RollupVault: exits", () => {
     it("gain nothing by calling back in, whatever they call", async () => {
       const { bank, batch, gold, bnb, games, sword, wallets } = await load(withFinalExits);
       const { interface: abi } = bank;
-      const [leaf, other, to] = [gold as never, bnb as never, wallets[0]!.address];
+      const leaf = gold as never;
+      const other = bnb as never;
+      const to = wallets[0]!.address;
       const reactions = [
         abi.encodeFunctionData("claimExit", [batch as never, leaf]),
         abi.encodeFunctionData("claimExit", [batch as never, other]),

@@ -15,7 +15,8 @@ import {
 } from "../../../support/layer2/vault";
 import { loadSharedFixture } from "../../../support/sharedFixture";
 
-const [alice, bob] = [somebody(0), somebody(1)];
+const alice = somebody(0);
+const bob = somebody(1);
 const STAKE = 100_000n;
 /** 5 % of both stakes. */
 const RAKE = 10_000n;
@@ -112,7 +113,9 @@ describe("RollupVault: fees", () => {
   it("repay no more than posting has cost, and keep the rest of their share for later batches", async () => {
     const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
     const cost = async (): Promise<bigint> => (await rollup.rateLimitState()).postingGwei * 10n ** 9n;
-    const [rake, reserved, first] = [10n ** 18n, 5n * 10n ** 16n, await cost()];
+    const rake = 10n ** 18n;
+    const reserved = 5n * 10n ** 16n;
+    const first = await cost();
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances(
       [REPAID, games.splitter],
       [first, rake - reserved],
@@ -120,7 +123,8 @@ describe("RollupVault: fees", () => {
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, reserved - first, first]);
 
     await bankOf.layer2.run([segmentOf(0)]);
-    const [frozen, all] = [await bankOf.freeze(), await cost()];
+    const frozen = await bankOf.freeze();
+    const all = await cost();
     expect(all).to.be.greaterThan(first);
     await expect(bank.claimFees(frozen, bankOf.proof(5))).to.changeEtherBalance(REPAID, all - first);
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, reserved - all, all]);

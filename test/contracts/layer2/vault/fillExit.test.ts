@@ -17,8 +17,10 @@ import {
 } from "../../../support/layer2/vault";
 import { loadSharedFixture } from "../../../support/sharedFixture";
 
-const [alice, bob] = [somebody(0), somebody(1)];
-const [AMOUNT, FEE] = [100n, 3n];
+const alice = somebody(0);
+const bob = somebody(1);
+const AMOUNT = 100n;
+const FEE = 3n;
 const value = AMOUNT - FEE;
 /** The fill deadline of the withdrawals, which is an hour after the fixture was created. */
 let fillDeadline = 0n;

@@ -5,11 +5,15 @@ import { NEVER } from "../../../support/layer2/ledger";
 import { BNB_ASSET, Bank, GAME, GOLD_ASSET, REPAID, deployVault, load, somebody } from "../../../support/layer2/vault";
 import { loadSharedFixture } from "../../../support/sharedFixture";
 
-const [alice, bob, artist] = [somebody(0), somebody(1), somebody(2).address];
+const alice = somebody(0);
+const bob = somebody(1);
+const artist = somebody(2).address;
 const MARKET = 6;
 const PRICE = 40_000n;
 /** 10 % and 2.5 % of two pieces, and the share of that fee for posting. */
-const [ROYALTY, FEE, RESERVED] = [8_000n, 2_000n, 100n];
+const ROYALTY = 8_000n;
+const FEE = 2_000n;
+const RESERVED = 100n;
 
 /** Bob has bought two of alice's crowns; royalty and fee are in the market's leaf. */
 async function sold(feeBps = 250) {

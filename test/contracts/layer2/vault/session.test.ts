@@ -16,7 +16,8 @@ import {
 } from "../../../support/layer2/vault";
 import { loadSharedFixture } from "../../../support/sharedFixture";
 
-const [alice, bob] = [somebody(0), somebody(1)];
+const alice = somebody(0);
+const bob = somebody(1);
 const STAKE = 1_001n;
 const [BALANCES, ACCOUNTS, GAME_LEAF, SESSION] = [[2, 4], [1, 3], 5, 6] as const;
 
@@ -40,8 +41,9 @@ async function opened(state: string, joins: boolean, players = 2) {
     setup: bytesOf(state),
   };
   await bankOf.post([alice.key, open, 0n]);
-  if (joins)
+  if (joins) {
     await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER }, 0n]);
+  }
   return { ...fixture, bankOf };
 }
 
@@ -78,7 +80,8 @@ describe("RollupVault: sessions after a freeze", () => {
   it("revert for leaves of other kinds", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
-    const [balances, accounts] = [BALANCES.map(proof), ACCOUNTS.map(proof)];
+    const balances = BALANCES.map(proof);
+    const accounts = ACCOUNTS.map(proof);
     await expect(bank.escapeSession(batch, proof(2), proof(GAME_LEAF), balances, accounts))
       .to.be.revertedWithCustomError(bank, "WrongLeafKind")
       .withArgs(2, 2);
@@ -90,8 +93,10 @@ describe("RollupVault: sessions after a freeze", () => {
   it("revert for another game, other balances, other accounts than are named", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
-    const [session, game] = [proof(SESSION), proof(GAME_LEAF)];
-    const [balances, accounts] = [BALANCES.map(proof), ACCOUNTS.map(proof)];
+    const session = proof(SESSION);
+    const game = proof(GAME_LEAF);
+    const balances = BALANCES.map(proof);
+    const accounts = ACCOUNTS.map(proof);
     const cases = [
       [bank.escapeSession(batch, session, proof(1), balances, accounts), 1, GAME_LEAF],
       [bank.escapeSession(batch, session, game, [...balances].reverse(), accounts), 4, 2],
@@ -105,7 +110,8 @@ describe("RollupVault: sessions after a freeze", () => {
   it("revert for more or fewer players than joined", async () => {
     const { bank, bankOf, batch } = await load(waiting);
     const proof = (index: number) => bankOf.proof(index);
-    const [session, game] = [proof(SESSION), proof(GAME_LEAF)];
+    const session = proof(SESSION);
+    const game = proof(GAME_LEAF);
     for (const [balances, accounts, given] of [
       [[2, 4], [1, 3], 2],
       [[], [], 0],
@@ -138,7 +144,8 @@ describe("RollupVault: sessions after a freeze", () => {
   it("revert where the caller brings too little gas for the rules", async () => {
     const { bank, bankOf, batch } = await load(over);
     const proof = (index: number) => bankOf.proof(index);
-    const [balances, accounts] = [BALANCES.map(proof), ACCOUNTS.map(proof)];
+    const balances = BALANCES.map(proof);
+    const accounts = ACCOUNTS.map(proof);
     await expect(
       bank.escapeSession(batch, proof(SESSION), proof(GAME_LEAF), balances, accounts, { gasLimit: 1_000_000 }),
     ).to.be.revertedWithCustomError(bank, "NotEnoughGas");

@@ -127,7 +127,8 @@ describe("Delegation: pools and their terms", () => {
       const fixture = await loadFixture(deployDelegation);
       const { delegation, validators, delegators } = fixture;
       const { delegate, undelegate, close } = actions(fixture);
-      const [validator, delegator] = [validators[0]!, delegators[0]!];
+      const validator = validators[0]!;
+      const delegator = delegators[0]!;
       await delegate(delegator, validator, cos(5));
       await expect(close(validator)).to.emit(delegation, "PoolDeactivated").withArgs(validator.address);
       await expect(close(validator)).not.to.emit(delegation, "PoolDeactivated");

@@ -411,7 +411,8 @@ describe("Delegation: rewards", () => {
       const { delegation, token, address, settle, vault, two, ann, start, epoch } = await loadFixture(capped);
       await at(start + DAY);
       await settle(epoch, two, [two]);
-      const [sent, excess] = [await delegation.connect(ann.signer).sweepUndistributed(), DAILY - cos(1)];
+      const sent = await delegation.connect(ann.signer).sweepUndistributed();
+      const excess = DAILY - cos(1);
       await expect(sent).to.changeTokenBalances(token, [address, vault.address], [-excess, excess]);
       await expect(sent).to.emit(delegation, "UndistributedSwept").withArgs(excess);
       await expect(delegation.sweepUndistributed()).to.be.revertedWithCustomError(delegation, "NothingToSweep");

@@ -32,16 +32,15 @@ describe("deployment of two chains without a Hardhat network", () => {
   }
 
   it("brings the home chain's first epoch and both lanes to two node programs", async () => {
-    const [home, business] = [
-      await connect(await startAnvil({ chainId: 31_337 })),
-      await connect(await startHardhatNode({ chainId: 31_338 })),
-    ];
+    const home = await connect(await startAnvil({ chainId: 31_337 }));
+    const business = await connect(await startHardhatNode({ chainId: 31_338 }));
     expect(await business.getCode(CREATE2_PROXY)).to.equal("0x");
     const [deployer, multisig, guardian, ...operators] = await home.listAccounts();
     if (deployer === undefined || multisig === undefined || guardian === undefined) throw new Error("no accounts");
     const holders = { multisig: multisig.address, guardian: guardian.address };
     const build = resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..");
-    const [source, compilations] = [buildArtifacts(build), buildCompilations(build)];
+    const source = buildArtifacts(build);
+    const compilations = buildCompilations(build);
     const genesis = { operators: operators.slice(0, 4).map(({ address }) => address) };
 
     const homeOptions: DeploymentOptions = {
@@ -71,7 +70,8 @@ describe("deployment of two chains without a Hardhat network", () => {
     expect(await remote.gateway.signersOf(1)).to.deep.equal(await gateway.signersOf(1));
 
     const limits = LOCAL_LANE_LIMITS;
-    const [here, there] = [await gateway.getAddress(), await remote.gateway.getAddress()];
+    const here = await gateway.getAddress();
+    const there = await remote.gateway.getAddress();
     await openLane(homeOptions, { chainId: 31_338n, gateway: there, limits });
     await openLane(businessOptions, { chainId: 31_337n, gateway: here, limits });
     for (const [options, provider] of [

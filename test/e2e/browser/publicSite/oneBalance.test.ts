@@ -23,8 +23,10 @@ describe("A player without gas, on a site with the default limits", () => {
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), startPublicPlayground(["swap", "world"])]);
     const { home } = local.network;
-    const [faucet, to] = [home.account(ACCOUNTS.faucet), home.deployment.parameters.apps.swap?.address ?? ""];
-    const [cos, owner] = [local.tokens.cos.home.connect(faucet), await faucet.getAddress()];
+    const faucet = home.account(ACCOUNTS.faucet);
+    const to = home.deployment.parameters.apps.swap?.address ?? "";
+    const cos = local.tokens.cos.home.connect(faucet);
+    const owner = await faucet.getAddress();
     await cos.approve(to, POOL.cos, AMPLE_GAS);
     const data = SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [
       await cos.getAddress(),
@@ -56,8 +58,11 @@ describe("A player without gas, on a site with the default limits", () => {
     await page.goto("/wallet");
     await button(page, "Sign in or sign up").click();
     await button(page, "Create account").click();
-    const [to, value, { home }] = [await accountOf(page), parseEther(amount), local.network];
-    const [faucet, { rollup }] = [home.account(ACCOUNTS.faucet), home.deployment];
+    const to = await accountOf(page);
+    const value = parseEther(amount);
+    const { home } = local.network;
+    const faucet = home.account(ACCOUNTS.faucet);
+    const { rollup } = home.deployment;
     if (rollup === undefined) throw new Error("not the home chain");
     const payment = { ...AMPLE_GAS, value: value + 2n * (await rollup.rollup.depositPrice()) };
     const sending =
@@ -136,7 +141,8 @@ describe("A player without gas, on a site with the default limits", () => {
 
     // The sequencer executes a withdrawal, but no response about it arrives until after a reload.
     await page.goto("/wallet/cash-out");
-    const [account, { provider }] = [await accountOf(page), local.network.home];
+    const account = await accountOf(page);
+    const { provider } = local.network.home;
     const before = await provider.getBalance(account);
     await page.route("**/rollup/transactions/*", (route) => route.abort());
     await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()));

@@ -66,7 +66,9 @@ describe("Five friends with mutual cover", () => {
   it("pay a claim, and one leaves", async () => {
     const [{ page: ada }, { page: bob }] = people;
     const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seed("cover")]);
-    const [cy, di, eve] = [await friendWithKey(), await friendWithKey(), await friendWithKey()];
+    const cy = await friendWithKey();
+    const di = await friendWithKey();
+    const eve = await friendWithKey();
     await Promise.all([ada, bob].map((page) => open(page, "Earn", "Cover")));
     await link(ada, "Create a club").click();
     await ada.getByLabel("Club name").fill("Stolen bikes");
@@ -132,7 +134,10 @@ describe("Five friends with mutual cover", () => {
     await watch(ada, "withdrew 35 COS");
     const books = await region(ada, "Club activity").getByRole("link").allInnerTexts();
     expect(books.map((line) => /\w+ \d+(?= COS)/.exec(line)?.[0])).to.deep.equal([
-      ...["withdrew 35", "received 20", ...Array(4).fill("paid 5"), ...Array(5).fill("deposited 40")],
+      "withdrew 35",
+      "received 20",
+      ...Array(4).fill("paid 5"),
+      ...Array(5).fill("deposited 40"),
     ]);
     await ada.evaluate('localStorage.language = "zh-Hans"');
     await ada.reload();

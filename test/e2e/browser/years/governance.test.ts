@@ -30,7 +30,8 @@ describe("A holder who governs", () => {
     const { governor, games, token, delegation, parameters } = home.deployment;
     // An earlier journey may have slashed one validator: the first to register, which differs from run to run.
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
-    const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.apps.governance!];
+    const validator = home.account(ACCOUNTS.operators + (closed ? 2 : 3));
+    const rules = parameters.apps.governance!;
     await delegate(page, "9000", await validator.getAddress());
     await link(page.getByRole("main"), "Stake COS").click();
     await page.getByLabel("COS to stake").fill("1000");
@@ -52,8 +53,9 @@ describe("A holder who governs", () => {
       "Address or name": STUDIO,
       "Amount of COS": "700",
       Purpose: "<b>A game</b>",
-    }))
+    })) {
       await page.getByLabel(label, { exact: true }).fill(value);
+    }
     await button(page, "Add action").click();
     await page.getByText("Simulation passed").nth(1).waitFor(SLOW);
     await page.getByLabel("Title").fill("A lower fee, and a grant");

@@ -11,10 +11,8 @@ const DAY_SECONDS = 86_400;
 /** It moves the clocks by a day without a batch, which freezes layer 2. */
 describe("A customer", () => {
   it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
-    const [browser, { webApp, network, tokens, seed }] = [
-      await startBrowser(),
-      await playgroundForTimeTravel({ stopsRelayers: true }),
-    ];
+    const browser = await startBrowser();
+    const { webApp, network, tokens, seed } = await playgroundForTimeTravel({ stopsRelayers: true });
     try {
       const people = [
         await newPerson(browser, webApp.url, "phone"),

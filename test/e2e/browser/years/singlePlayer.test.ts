@@ -20,15 +20,17 @@ async function playPutt(page: Page): Promise<void> {
   await audit(page, "putt");
   await course.dragTo(course, { sourcePosition: { x: 150, y: 150 }, targetPosition: { x: 150, y: 175 } });
   await course.getByText("0/8").waitFor({ state: "detached" });
-  for (let presses = 0; presses < 600 && !(await region(page, "Result").isVisible()); presses++)
+  for (let presses = 0; presses < 600 && !(await region(page, "Result").isVisible()); presses++) {
     await page.keyboard.press(" ", { delay: 100 });
+  }
 }
 
 describe("A single-player game", () => {
   let browser: Browser;
   let player: Person;
   let stranger: Person;
-  let [id, score] = ["", ""];
+  let id = "";
+  let score = "";
 
   before(async () => {
     const folder = await createGame(await openStudio(), "bullseye", "--single-player");

@@ -57,7 +57,8 @@ class PollClock implements Clock {
 
   /** Moves on; resolves when the loops on this clock sleep again, or if there are none, when others have read it. */
   async advance(milliseconds: number): Promise<void> {
-    const [sleepers, readings] = [this.sleepers.size, this.readings];
+    const sleepers = this.sleepers.size;
+    const readings = this.readings;
     this.time += milliseconds;
     for (const { due, wake } of this.sleepers) if (due <= this.time) wake();
     await delay(1);
@@ -108,8 +109,10 @@ describe("An idle process", () => {
 
   it("makes at most 3 calls a second as attestor and deliverer", async () => {
     const lane = {
-      ...{ sourceChainId: 31_337n, sourceGateway: addressOf("Gateway") },
-      ...{ targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY },
+      sourceChainId: 31_337n,
+      sourceGateway: addressOf("Gateway"),
+      targetChainId: REMOTE_CHAIN,
+      targetGateway: REMOTE_GATEWAY,
     };
     const txManager: TxManager = {
       address: REMOTE_GATEWAY,

@@ -384,10 +384,27 @@ describe("GameEngine as its model says", () => {
     }
     // The run must have taken each path through the engine, and each refusal.
     for (const what of [
-      ...["create", "join", "leave", "play", "expire", "withdraw", "credit", "force"],
-      ...["play to playing", "play to settled", "play to voided"],
-      ...["expire to playing", "expire to settled", "expire to voided"],
-      ...["WrongPhase", "AlreadyJoined", "NotInvited", "NotSeated", "MoveTooLate", "MoveRejected", "MoveStillDue"],
+      "create",
+      "join",
+      "leave",
+      "play",
+      "expire",
+      "withdraw",
+      "credit",
+      "force",
+      "play to playing",
+      "play to settled",
+      "play to voided",
+      "expire to playing",
+      "expire to settled",
+      "expire to voided",
+      "WrongPhase",
+      "AlreadyJoined",
+      "NotInvited",
+      "NotSeated",
+      "MoveTooLate",
+      "MoveRejected",
+      "MoveStillDue",
     ]) {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(3);
     }

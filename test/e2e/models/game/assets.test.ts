@@ -254,7 +254,8 @@ class Run {
     const moves = this.moves(from.address);
     const unapproved = by !== from && !this.approvals.has(`${from.address} ${by.address}`);
     const expected = unapproved ? "ERC1155MissingApprovalForAll" : this.moveError(from.address, moves, false);
-    const [ids, amounts] = [moves.map(({ id }) => id), moves.map(({ amount }) => amount)];
+    const ids = moves.map(({ id }) => id);
+    const amounts = moves.map(({ amount }) => amount);
     const apply = (): void => {
       for (const { id, amount } of moves) {
         this.put(from.address, id, -amount);
@@ -310,7 +311,9 @@ class Run {
       const fitting = own.filter((id) => readAssetId(id)!.kind === kind);
       return fitting.length === 0 || this.chance(12) ? this.one(this.anyIds()) : this.one(fitting);
     };
-    const [character, equipmentId, slot] = [pick("character"), pick("equipment"), BigInt(this.below(SLOTS))];
+    const character = pick("character");
+    const equipmentId = pick("equipment");
+    const slot = BigInt(this.below(SLOTS));
     const verdict = (): string | undefined => {
       if (!this.consents.has(holder)) return "ConsentMissing";
       if (!this.isCharacter(character)) return "NotACharacter";

@@ -145,7 +145,8 @@ class Model {
     const { bout } = channel;
     const last = channel.signed.at(-1) ?? bout.initial;
     const balances = [...last.balances];
-    const [from, to] = [this.pick(balances.length), this.pick(balances.length)];
+    const from = this.pick(balances.length);
+    const to = this.pick(balances.length);
     const moved = BigInt(this.pick(Number(balances[from]!) + 1));
     balances[from] = balances[from]! - moved;
     balances[to] = balances[to]! + moved;
@@ -216,8 +217,9 @@ class Model {
     }
     if (
       !(await this.attempt("deposit", !paid.has(participant), () => deposit(this.fixture, bout.channel, participant)))
-    )
+    ) {
       return;
+    }
     this.gain(account, token, -amount);
     paid.add(participant);
     channel.phase = paid.size === participants.length ? PHASE.open : PHASE.funding;
@@ -231,8 +233,9 @@ class Model {
     if (cheats) balances[0] = balances[0]! + 1n;
     const version = this.pick(3) === 0 ? BigInt(this.pick(Number(newest.version) + 1)) : newest.version;
     const lawful = !cheats && version >= (channel.disputed?.version ?? 0n);
-    if (await this.attempt("close", lawful, () => channel.bout.close(balances, version)))
+    if (await this.attempt("close", lawful, () => channel.bout.close(balances, version))) {
       this.settle(channel, balances);
+    }
   }
 
   async challenge(channel: Modelled): Promise<void> {

@@ -215,7 +215,8 @@ class Run {
 
   private divide(order: MarketOrder, amount: bigint) {
     const total = order.unitPrice * amount;
-    const [fee, royalty] = [(total * this.fee) / 10_000n, (total * ROYALTY_BPS) / 10_000n];
+    const fee = (total * this.fee) / 10_000n;
+    const royalty = (total * ROYALTY_BPS) / 10_000n;
     return { total, fee, royalty, proceeds: total - fee - royalty };
   }
 

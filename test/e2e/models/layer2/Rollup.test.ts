@@ -205,7 +205,8 @@ class Run {
   private async force(): Promise<void> {
     const { rollup, stranger } = this.fixture;
     // Entries come too slowly for a backlog; the rest of the value returns.
-    const [price, value] = [await rollup.forcePrice(GARBAGE), BOND];
+    const price = await rollup.forcePrice(GARBAGE);
+    const value = BOND;
     const early = this.model.isLaunched ? undefined : "RollupNotLaunched";
     const rejection = this.model.frozen ? "RollupIsFrozen" : early;
     const sent = await this.send("force", rejection, () => rollup.connect(stranger).force(GARBAGE, { value }));
@@ -354,8 +355,11 @@ class Run {
     const last = random.below(2) === 0 ? (final.at(-1) ?? model.latest) : random.pick(model.all);
     const next = model.canonical[Number(last.batch.number) + 1] ?? last;
     const rejection = model.rejectsFreeze(last, next, now);
-    if ((await this.send("freeze", rejection, () => this.fixture.rollup.freeze(last.batch, next.batch))) === undefined)
+    if (
+      (await this.send("freeze", rejection, () => this.fixture.rollup.freeze(last.batch, next.batch))) === undefined
+    ) {
       return;
+    }
     model.rollBackTo(last);
     model.frozen = true;
   }

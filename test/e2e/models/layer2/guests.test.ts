@@ -14,7 +14,8 @@ import { DEFAULTS, GAME_ID, LIVE_WORK, SequencerScene, tally } from "../../../su
 import { Random } from "../../../support/random";
 
 const TABLES = 50;
-const [PURSE, SOURCE] = [0, "one address"];
+const PURSE = 0;
+const SOURCE = "one address";
 
 interface Table {
   readonly session: number;
@@ -38,7 +39,8 @@ describe("a hundred guests of one purse at one network address", () => {
     return { session, guests };
   }
 
-  const [secrets, dice] = [memorySecrets(), new Random(1)];
+  const secrets = memorySecrets();
+  const dice = new Random(1);
   const random = (): number => dice.below(1_000) / 1_000;
 
   /** The moves of all who may move at a table, or its settlement. */

@@ -27,9 +27,12 @@ import { rejected } from "../../../../relayer/layer2/sequencer/rejections";
 import { OPEN_TABLE, NEVER, TIME, contextOf, crypto as realCrypto, digests } from "../../../support/layer2/ledger";
 import { Random } from "../../../support/random";
 
-const [MINUTE, HOUR, DAY] = [60n, 3_600n, 86_400n];
+const MINUTE = 60n;
+const HOUR = 3_600n;
+const DAY = 86_400n;
 /** `Rollup.MAX_CLOCK_LAG`; and `MAX_FORCED`, made small so that the queue is often behind. */
-const [CLOCK_LAG, MAX_FORCED] = [15n * MINUTE, 8];
+const CLOCK_LAG = 15n * MINUTE;
+const MAX_FORCED = 8;
 const SEEDS = 30;
 
 const address = (byte: number): Uint8Array => new Uint8Array(20).fill(byte);
@@ -41,9 +44,17 @@ const [PLAYER, OPPONENT, STRANGER, DEVICE, STOLEN] = [1, 2, 3, 4, 5].map(address
   Uint8Array,
 ];
 /** Leaves: each owner has an account, and a balance behind it. */
-const [ACCOUNT, BALANCE, OPPONENTS, STRANGERS, GAME] = [1, 2, 4, 6, 7];
-const [DEVICE_SLOT, STOLEN_SLOT] = [1, 2];
-const [FUNDS, STAKE, BUDGET, TABLES] = [10_000n, 1_000n, 30n, 3];
+const ACCOUNT = 1;
+const BALANCE = 2;
+const OPPONENTS = 4;
+const STRANGERS = 6;
+const GAME = 7;
+const DEVICE_SLOT = 1;
+const STOLEN_SLOT = 2;
+const FUNDS = 10_000n;
+const STAKE = 1_000n;
+const BUDGET = 30n;
+const TABLES = 3;
 
 /** A signature is its signer's address and the digest: only `World.sign` makes one, and anyone can copy it. */
 const crypto: LedgerCrypto = {
@@ -62,11 +73,13 @@ const NOBODY = 2;
 function callRules(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: Uint8Array.of(0, call.setup[0] ?? 0, NOBODY) };
   const [moves, favoured, winner] = [...call.state] as [number, number, number];
-  if (call.call === "outcome")
+  if (call.call === "outcome") {
     return { over: winner !== NOBODY, shareBps: winner === 0 ? [10_000n, 0n] : [0n, 10_000n] };
+  }
   if (winner !== NOBODY || (call.call === "play" && call.player !== moves % 2)) return undefined;
-  if (call.call === "expire" || call.move[0] !== moves)
+  if (call.call === "expire" || call.move[0] !== moves) {
     return { state: Uint8Array.of(moves, favoured, 1 - (moves % 2)) };
+  }
   return { state: Uint8Array.of(moves + 1, favoured, moves + 1 === LENGTH ? favoured : NOBODY) };
 }
 
@@ -131,7 +144,8 @@ class World {
   }
 
   sign(signer: Uint8Array, transaction: Transaction): SignedTransaction {
-    const [signing, leafContext] = [signingOf(this.ledger, transaction), leafContextOf(this.ledger, transaction)];
+    const signing = signingOf(this.ledger, transaction);
+    const leafContext = leafContextOf(this.ledger, transaction);
     const signature = new Uint8Array(64);
     if (signing && leafContext) signature.set([...signer, ...digests.digest(transaction, leafContext, signing)]);
     this.signatures.push({ transaction, signature });
@@ -288,7 +302,8 @@ function postHostile(world: World): void {
 function playAgainstSequencer(world: World): void {
   const plans = new Plans(world);
   const { random } = world;
-  let [downUntil, opened] = [0n, 0];
+  let downUntil = 0n;
+  let opened = 0;
   for (; opened < TABLES || world.tables.length > 0; world.now += MINUTE) {
     if (world.now > TIME + 90n * DAY) expect.fail("a table never ends");
     for (const move of plans.due()) world.force(encodeSigned(move));
@@ -318,7 +333,10 @@ function forceEnds(world: World): void {
 async function playThroughOutages(world: World): Promise<void> {
   const plans = new Plans(world);
   const { random, ledger } = world;
-  let [downUntil, upUntil, opened, monotonic] = [0n, 0n, 0, 0];
+  let downUntil = 0n;
+  let upUntil = 0n;
+  let opened = 0;
+  let monotonic = 0;
   const timeouts = new Timeouts((index) => ledger.leaf(index), { monotonic: () => monotonic, now: () => 0 }, 1_000);
   const submit = (signed: SignedTransaction): boolean => {
     const { transaction } = signed;

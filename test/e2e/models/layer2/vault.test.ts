@@ -138,8 +138,9 @@ class Run {
     for (const id of this.items) {
       for (const asset of ASSETS) await this.bankOf.listItem(id, asset);
     }
-    for (const { address } of this.players)
+    for (const { address } of this.players) {
       for (const asset of ASSETS) await this.bankOf.deposit(asset, 5_000n, address);
+    }
     await this.postBatch();
   }
 
@@ -169,10 +170,8 @@ class Run {
     this.operations += 1;
     const { bank, games, assets } = this.fixture;
     const waiting = this.waiting();
-    const [{ reserve, repaid }, { postingGwei }] = [
-      await bank.postingRepayment(),
-      await this.fixture.rollup.rateLimitState(),
-    ];
+    const { reserve, repaid } = await bank.postingRepayment();
+    const { postingGwei } = await this.fixture.rollup.rateLimitState();
     expect(reserve + repaid).to.equal(this.reserved);
     expect(repaid).to.be.at.most(postingGwei * 10n ** 9n);
     waiting.add(Sums.asset(BNB_ASSET), reserve);
@@ -519,7 +518,8 @@ class Run {
     }
     const { index } = this.leaves().find(({ leaf }) => leaf.kind === "Balance")!;
     const { batch } = this.layer2.latest;
-    const [balance, account] = [this.bankOf.proof(index), this.bankOf.proof(1)];
+    const balance = this.bankOf.proof(index);
+    const account = this.bankOf.proof(1);
     await expect(bank.escape.staticCall(batch, balance, account)).to.be.revertedWithCustomError(
       rollup,
       "RollupIsNotFrozen",
@@ -587,11 +587,11 @@ class Run {
     const proof = (index: number): LeafProofStruct => this.bankOf.proof(index);
     for (const [index, leaf] of ledger) {
       if (this.claimed.has(index)) continue;
-      if (leaf.kind === "Exit" || leaf.kind === "ItemExit")
+      if (leaf.kind === "Exit" || leaf.kind === "ItemExit") {
         await this.settle(bank.claimExit(batch, proof(index), OVERRIDES));
-      else if (isFees(leaf) || leaf.kind === "Game" || leaf.kind === "Market")
+      } else if (isFees(leaf) || leaf.kind === "Game" || leaf.kind === "Market") {
         await this.settle(bank.claimFees(batch, proof(index), OVERRIDES));
-      else if (leaf.kind === "Balance" || leaf.kind === "Item" || leaf.kind === "Allowance") {
+      } else if (leaf.kind === "Balance" || leaf.kind === "Item" || leaf.kind === "Allowance") {
         await this.settle(bank.escape(batch, proof(index), proof(leaf.account), OVERRIDES));
       } else if (leaf.kind === "Session") {
         const balances = leaf.seats.slice(0, leaf.joined).map(({ balance }) => balance);
@@ -639,8 +639,9 @@ class Run {
       expect(await assets.balanceOf(bank, id)).to.equal(burned);
       expect(await bank.heldItemsOf(id)).to.equal(burned);
     }
-    for (const token of [this.fixture.games.gold, this.fixture.games.silver])
+    for (const token of [this.fixture.games.gold, this.fixture.games.silver]) {
       expect(await token.balanceOf(bank)).to.equal(0n);
+    }
     expect(await ethers.provider.getBalance(bank)).to.equal((await bank.postingRepayment()).reserve);
   }
 }

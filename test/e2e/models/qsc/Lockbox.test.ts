@@ -122,7 +122,8 @@ class Run {
   /** Locks at home, burns on the remote chain. */
   private async exchange(side: Side): Promise<void> {
     const { lockbox, remote } = this.bridge;
-    const [holder, recipient] = [this.below(2), this.below(3)];
+    const holder = this.below(2);
+    const recipient = this.below(3);
     const amount = this.amount(side, holder);
     const deadline = this.below(3) === 0 ? BigInt(await time.latest()) + BigInt(2 + this.below(30)) : 0n;
     const contract = side === "home" ? lockbox : remote;
@@ -194,7 +195,8 @@ class Run {
   /** A pause of the lockbox does not stop the existing token; one of the counterpart stops everything there. */
   private async transfer(side: Side): Promise<void> {
     const { token, remote } = this.bridge;
-    const [from, to] = [this.below(3), this.below(3)];
+    const from = this.below(3);
+    const to = this.below(3);
     const amount = this.amount(side, from);
     const { balances, paused } = this.model;
     let error: string | undefined;
@@ -241,11 +243,21 @@ describe("Lockbox model", () => {
     }
     // The walk must have reached every outcome.
     for (const outcome of [
-      ...["lock: done", "lock: EnforcedPause", "lock: ERC20InsufficientBalance"],
-      ...["burn: done", "burn: EnforcedPause", "burn: ERC20InsufficientBalance"],
-      ...["mint: succeeded", "mint: failed", "unlock: succeeded", "unlock: failed"],
-      ...["reclaim home: done", "reclaim home while paused: done", "reclaim remote: done"],
-      ...["reclaim home: NotReclaimable", "reclaim home: NothingToReclaim"],
+      "lock: done",
+      "lock: EnforcedPause",
+      "lock: ERC20InsufficientBalance",
+      "burn: done",
+      "burn: EnforcedPause",
+      "burn: ERC20InsufficientBalance",
+      "mint: succeeded",
+      "mint: failed",
+      "unlock: succeeded",
+      "unlock: failed",
+      "reclaim home: done",
+      "reclaim home while paused: done",
+      "reclaim remote: done",
+      "reclaim home: NotReclaimable",
+      "reclaim home: NothingToReclaim",
     ]) {
       expect(run.seen.get(outcome) ?? 0, outcome).to.be.above(0);
     }

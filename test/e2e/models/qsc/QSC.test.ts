@@ -245,7 +245,8 @@ class Run {
     const to = this.below(3);
     const amount = this.amount(token, owner);
     const allowed = amount <= token.allowances[owner]!;
-    const [giver, taker] = [this.accounts[owner]!.address, this.accounts[to]!.address];
+    const giver = this.accounts[owner]!.address;
+    const taker = this.accounts[to]!.address;
     await this.expectOutcome(
       "transferFrom",
       allowed ? debitError(token, owner, amount) : "ERC20InsufficientAllowance",

@@ -192,7 +192,8 @@ class COSRun extends ModelRun<COSStaking> {
   }
 
   private async delegate(): Promise<void> {
-    const [owner, to] = [this.one(this.players), this.one(this.players)];
+    const owner = this.one(this.players);
+    const to = this.one(this.players);
     if (await this.operate("delegate", owner, [to.address], undefined)) this.delegates.set(owner, to);
   }
 }

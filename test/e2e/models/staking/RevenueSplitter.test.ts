@@ -101,7 +101,8 @@ describe("RevenueSplitter against a model", () => {
       };
 
       const claim = async (pool: 0 | 1, id: number, token: number): Promise<boolean> => {
-        const [model, position] = [models[token]!, pools[pool].positions[id - 1]!];
+        const model = models[token]!;
+        const position = pools[pool].positions[id - 1]!;
         await silver.setFee(0);
         await tick();
         const end = pools[pool].runs(position) ? clock : position.end!;
@@ -150,7 +151,8 @@ describe("RevenueSplitter against a model", () => {
           return true;
         },
         pledgeNode: async () => {
-          const [owner, core] = [random(owners.length), chance(2)];
+          const owner = random(owners.length);
+          const core = chance(2);
           const taken = await fixture.nodes.nodeCount(core ? 1 : 0);
           if (taken === NODE_CAP || (core && !(await fixture.nodes.coreOpen()))) return false;
           const weight = core ? parseEther("100") : parseEther("1");
@@ -166,7 +168,8 @@ describe("RevenueSplitter against a model", () => {
           return false;
         },
         pledgeCOS: async () => {
-          const [owner, term] = [random(owners.length), chance(2) ? 0 : random(5)];
+          const owner = random(owners.length);
+          const term = chance(2) ? 0 : random(5);
           const amount = choose([parseEther("100"), parseEther("777"), parseEther("1000000") + 1n]);
           await send(() => fixture.pledges.connect(owners[owner]!).pledge(term, amount, 0));
           const end = term === 0 ? undefined : clock + TERMS[term]!;
@@ -202,7 +205,8 @@ describe("RevenueSplitter against a model", () => {
           return send(() => as.claim(pool, picked.id, tokens[token]!, RECEIVER), "NotPositionOwner");
         },
         withdraw: async () => {
-          const [token, developer] = [random(3), random(2)];
+          const token = random(3);
+          const developer = random(2);
           const model = models[token]!;
           const due = model.developerDue[developer]!;
           const before = await balanceOf(token, RECEIVER);
@@ -228,7 +232,9 @@ describe("RevenueSplitter against a model", () => {
           return true;
         },
         closeEpoch: async () => {
-          const [pool, token, max] = [choose([POOL.node, POOL.cos]), random(3), choose([1n, 3n, 50n, 1_000n])];
+          const pool = choose([POOL.node, POOL.cos]);
+          const token = random(3);
+          const max = choose([1n, 3n, 50n, 1_000n]);
           await send(() => splitter.closeEpoch(pool, tokens[token]!, max));
           const end = models[token]!.open[pool] + max;
           closeTo(pool, token, end < clock / EPOCH ? end : clock / EPOCH);
@@ -315,8 +321,9 @@ describe("RevenueSplitter against a model", () => {
         }
         expect(left, `token ${token} of seed ${seed}`).to.be.lessThanOrEqual(0n);
       }
-      for (const name of Object.keys(operations))
+      for (const name of Object.keys(operations)) {
         expect(done.get(name) ?? 0, `${name} of seed ${seed}`).to.be.greaterThan(0);
+      }
     });
   }
 });

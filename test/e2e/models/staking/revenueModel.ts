@@ -72,7 +72,8 @@ export class PoolModel {
 
   /** Total earnings of a position in a token. */
   earned(position: ModelPosition, token: number): Fraction {
-    let [n, d] = [0n, 1n];
+    let n = 0n;
+    let d = 1n;
     for (const [weight, streamed] of this.streamedByWeight(position, token)) {
       [n, d] = [n * weight + streamed * d, d * weight];
     }

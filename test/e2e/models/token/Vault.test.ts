@@ -154,7 +154,8 @@ class Run {
     const token = this.pick(this.tokens);
     const spender = this.pick(this.parties.accounts);
     const receiver = this.pick(this.parties.accounts).address;
-    const [held, allowed] = [token.balances.get(this.parties.vault)!, token.allowances.get(spender.address)!];
+    const held = token.balances.get(this.parties.vault)!;
+    const allowed = token.allowances.get(spender.address)!;
     const amount = this.amount(allowed < held ? allowed : held);
     const short = allowed < amount ? "ERC20InsufficientAllowance" : undefined;
     await this.outcome(

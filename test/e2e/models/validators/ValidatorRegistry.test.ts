@@ -42,8 +42,11 @@ const RUNS = seedsOf([
   [{ seed: 20, genesis: 14 }],
 ]).flat();
 /** Parts of a bond that an absence and an offence cost, in basis points. */
-const [MISSED_BPS, OFFENCE_BPS] = [1n, 2_000n];
-const [OPERATORS, MAX_ACTIVE_VALIDATORS, MIN_SIGNERS] = [30, 21, 4];
+const MISSED_BPS = 1n;
+const OFFENCE_BPS = 2_000n;
+const OPERATORS = 30;
+const MAX_ACTIVE_VALIDATORS = 21;
+const MIN_SIGNERS = 4;
 
 interface ModelOperator {
   readonly member: Member;

@@ -271,7 +271,9 @@ describe("Delegation against an exact model", () => {
 
       const operations: Record<string, () => Promise<boolean>> = {
         delegate: async () => {
-          const [pool, account, value] = [one(model.pools), one(everybody), amount()];
+          const pool = one(model.pools);
+          const account = one(everybody);
+          const value = amount();
           const fullySlashed = pool.factor.n === 0n ? "PoolFullySlashed" : undefined;
           const error = pool.closed ? "PoolClosed" : fullySlashed;
           const before = await token.balanceOf(account.address);
@@ -283,7 +285,8 @@ describe("Delegation against an exact model", () => {
           return true;
         },
         undelegate: async () => {
-          const [pool, account] = [one(model.pools), one(everybody)];
+          const pool = one(model.pools);
+          const account = one(everybody);
           const held = sharesOf(pool, account);
           const all = chance(3);
           const part = (held * BigInt(random(1_000))) / 1_000n;
@@ -317,7 +320,8 @@ describe("Delegation against an exact model", () => {
           return true;
         },
         claim: async () => {
-          const [pool, account] = [one(model.pools), one(everybody)];
+          const pool = one(model.pools);
+          const account = one(everybody);
           const due = reading.positions[model.pools.indexOf(pool)]![everybody.indexOf(account)]!.reward;
           const before = await token.balanceOf(account.address);
           const error = due === 0n ? "NoReward" : undefined;
@@ -515,7 +519,9 @@ describe("Delegation against an exact model", () => {
         if (await operations[name]!()) done.set(name, (done.get(name) ?? 0) + 1);
         reading = await read();
 
-        let [owed, earned, dust] = [0n, 0n, 1n];
+        let owed = 0n;
+        let earned = 0n;
+        let dust = 1n;
         for (const [index, pool] of model.pools.entries()) {
           const state = reading.pools[index]!;
           const before = index < previous.pools.length ? previous.pools[index]! : state;

@@ -8,7 +8,8 @@ const SAMPLES = ["firstFile.ts", "secondFile.ts"].map((file) => join(__dirname, 
 
 /** Writes a configuration that is the project's, except that it has only two tests. Returns its path. */
 function writeSmallConfig(): string {
-  const [root, tests] = [resolve(__dirname, "../../../.."), temporaryFolder("tests-")];
+  const root = resolve(__dirname, "../../../..");
+  const tests = temporaryFolder("tests-");
   for (const name of ["contracts", "services"]) {
     const mode = 'process.send === undefined ? "serial" : "parallel"';
     mkdirSync(join(tests, name));

@@ -33,8 +33,10 @@ describe("npx hardhat verify", () => {
 
   const verify = (args: readonly string[], apiKey = API_KEY) =>
     hardhat(["verify", "--network", "bscTestnet", ...args], {
-      ...{ BSC_TESTNET_RPC: chain.url, BSC_TESTNET_DEPLOYMENT: deploymentPath },
-      ...{ ETHERSCAN_API_KEY: apiKey, ETHERSCAN_API_URL: explorer.url },
+      BSC_TESTNET_RPC: chain.url,
+      BSC_TESTNET_DEPLOYMENT: deploymentPath,
+      ETHERSCAN_API_KEY: apiKey,
+      ETHERSCAN_API_URL: explorer.url,
     });
 
   it("publishes a deployed contract with the constructor arguments from the record", async () => {

@@ -34,7 +34,11 @@ import {
 } from "../../../support/layer2/vault";
 import { LONG_WAIT, until } from "../../../support/until";
 
-const [alice, bob, carol, dave, erin] = [somebody(10), somebody(11), somebody(12), somebody(13), somebody(14)];
+const alice = somebody(10);
+const bob = somebody(11);
+const carol = somebody(12);
+const dave = somebody(13);
+const erin = somebody(14);
 const FUNDS = 10_000_000n;
 /** Stake of a game that is over; its rake is 5 % of both stakes. */
 const PLAYED = 3_000_000n;
@@ -243,8 +247,16 @@ describe("a layer 2 that nobody serves any more", () => {
     const paid = await payEverybody(node, client, stranger);
     await node.stop();
     expect(paid).to.deep.equal({
-      ...{ 2: "Balance", 4: "Balance", 6: "Balance", 7: "Game", 9: "Item", 10: "Allowance", 12: "Session" },
-      ...{ 13: "Exit", 14: "Exit", 15: "ItemExit" },
+      2: "Balance",
+      4: "Balance",
+      6: "Balance",
+      7: "Game",
+      9: "Item",
+      10: "Allowance",
+      12: "Session",
+      13: "Exit",
+      14: "Exit",
+      15: "ItemExit",
     });
 
     const after = await holdings();

@@ -49,7 +49,8 @@ describe("Sequencer failover", () => {
     const until = BigInt(Math.floor(Date.now() / 1_000) + 86_400);
     const loan = { borrower: Wallet.createRandom().address, gameId: 0n, shareBps: 10_000, until };
     const signature = await lender.signTypedData(rollup.fixture.domain, LOAN_TYPES, loan);
-    const [headers, body] = [{ "content-type": "application/json" }, JSON.stringify(toJson({ ...loan, signature }))];
+    const headers = { "content-type": "application/json" };
+    const body = JSON.stringify(toJson({ ...loan, signature }));
     const response = await fetch(`${url}/rollup/loans`, { method: "POST", headers, body });
     return ((await response.json()) as { readonly error?: string }).error ?? "OK";
   }

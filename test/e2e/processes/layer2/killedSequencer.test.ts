@@ -148,7 +148,8 @@ describe("a sequencer process that is killed, or started twice", function () {
     const get = (path: string): Promise<Response> => fetch(`${sequencer.url}${path}`);
     const payWhile = async (happens: () => Promise<void>): Promise<void> => {
       await layer1.taking(sequencer);
-      const [ending, before] = [new AbortController(), payments.total];
+      const ending = new AbortController();
+      const before = payments.total;
       const sending = payments.send(sequencer, SENDERS, ending.signal);
       await Promise.race([
         until("the sequencer accepts ten more payments", () => payments.total > before + 10n, {

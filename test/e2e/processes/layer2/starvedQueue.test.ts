@@ -8,7 +8,8 @@ import { withdraw } from "../../../support/layer2/vault";
 import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, NEVER_MS, TIMEOUT_MS, leafOf, onLayer1, rejectionOf } from "./support";
 
-const [ALICE, BOB] = [0, 1];
+const ALICE = 0;
+const BOB = 1;
 const FUNDS = 1_000n;
 const FORCED = 300n;
 const PAID = 5n;

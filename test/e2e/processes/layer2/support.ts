@@ -168,7 +168,8 @@ export class Layer1Process {
     if (batches.length === 0 || existsSync(directory)) return;
     mkdirSync(directory, { recursive: true });
     const scope = logScope(BigInt(CHAIN_ID), (await this.fixture.rollup.getAddress()).toLowerCase());
-    const [number, time] = [BigInt(latest.batch.number), BigInt(latest.batch.time)];
+    const number = BigInt(latest.batch.number);
+    const time = BigInt(latest.batch.time);
     const finish = await WriteAheadLog.create(directory, scope, number, encodeState({ ledger, number, time }));
     await (await finish([])).close();
   }

@@ -113,7 +113,8 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
   const lanes = [there, opposite(there)];
   const opened = await Store.open({ sqlite: order.database });
   const store = fuse.store(opened);
-  const [signer, other] = [attestationSigner("alice"), attestationSigner("bob")];
+  const signer = attestationSigner("alice");
+  const other = attestationSigner("bob");
 
   const chains = new Map(
     Object.entries(order.urls).map(([id, url]) => {

@@ -151,8 +151,9 @@ describe("four relayer processes over anvil and hardhat node", () => {
 
     const before = new Map<string, readonly string[]>();
     for (const chain of both()) {
-      for (const { url } of network.relayers)
+      for (const { url } of network.relayers) {
         before.set(`${chain.name} ${url}`, (await signedBy(url, chain)).map(textOf));
+      }
     }
     await Promise.all(both().map((chain) => send(chain, 3)));
     await victim.kill();

@@ -51,21 +51,31 @@ describe("A relayer and a site that nobody attends to", function () {
     fork = { name: "Test", time: Math.floor(Date.now() / 1_000) + 900, epochLength: EPOCH_LENGTH, voteInterval: 2 };
     home = await startHome({ blockTime: LOCAL.chains.blockSeconds, fork: { ...fork, hasAmsterdamFields: true } });
     folder = temporaryFolder("hard-fork-");
-    const [file, attester] = [join(folder, "home.json"), new Wallet(Wallet.createRandom().privateKey)];
+    const file = join(folder, "home.json");
+    const attester = new Wallet(Wallet.createRandom().privateKey);
     deployment = await deployHome(home, file, attester);
     home.provider.minesAtOnce = false;
     const chain = { name: "home", deployment: file, rpcUrls: [home.node.url], pollMs: POLL_MS };
     const chains = [{ ...chain, votes: home.votes, forks: [fork], maxGasPriceGwei: LOCAL.chains.maxGasPriceGwei }];
     const ports = { relayer: await freePort(), sequencer: await freePort(), indexer: await freePort() };
     const site = {
-      ...{ chains, pollMs: POLL_MS, peers: { fromRegistry: false }, indexer: { port: ports.indexer } },
+      chains,
+      pollMs: POLL_MS,
+      peers: { fromRegistry: false },
+      indexer: { port: ports.indexer },
       games: Object.fromEntries(GAMES.map((game, index) => [game, index + 1])),
       sequencer: { sender: keyOf(ACCOUNTS.sequencer), port: ports.sequencer, batch: { ageMs: 500 }, threads: 1 },
       sponsor: { sender: keyOf(ACCOUNTS.sponsor) },
     };
     relayer = await start("relayer", ports.relayer, {
-      ...{ operator: "one", roles: { attestor: true }, send: true, chains, rollup: { pollMs: POLL_MS } },
-      ...{ signer: { privateKey: attester.privateKey }, sender: keyOf(ACCOUNTS.keeper), api: { port: ports.relayer } },
+      operator: "one",
+      roles: { attestor: true },
+      send: true,
+      chains,
+      rollup: { pollMs: POLL_MS },
+      signer: { privateKey: attester.privateKey },
+      sender: keyOf(ACCOUNTS.keeper),
+      api: { port: ports.relayer },
     });
     sequencer = await start("sequencer", ports.sequencer, site);
     indexer = await start("indexer", ports.indexer, site);

@@ -28,7 +28,9 @@ import { bySeats, chooseTable, mark, turn } from "../../browser/table";
 
 /** Each machine has a loopback address of its own, so all can use the default ports. */
 const NETWORK = `127.${randomInt(2, 255)}`;
-const [BALANCER, FIRST, SECOND] = [`${NETWORK}.0.1`, `${NETWORK}.0.2`, `${NETWORK}.0.3`];
+const BALANCER = `${NETWORK}.0.1`;
+const FIRST = `${NETWORK}.0.2`;
+const SECOND = `${NETWORK}.0.3`;
 const PORTS = { monitor: 7_481, sequencer: 7_482, proxy: 7_489 } as const;
 const POLL_MS = 900;
 /** The number of requests that show which web server an address is sent to. The sequencer's probes are far fewer. */
@@ -161,17 +163,22 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     const chain = { name: "home", deployment, rpcUrls: [home.node.url], walletRpc: home.node.url, pollMs: POLL_MS };
     const roles = ["web", "sequencer"];
     const yaml = stringify({
-      ...{ origin: `https://localhost:${port}`, filesOrigin: `https://127.0.0.1:${port}` },
+      origin: `https://localhost:${port}`,
+      filesOrigin: `https://127.0.0.1:${port}`,
       machines: [
         { address: BALANCER, roles: ["proxy"] },
         { address: FIRST, roles },
         { address: SECOND, roles },
       ],
       chains: [{ ...chain, ...LOCAL.chains.names.home, votes: home.votes, maxGasPriceGwei: 100 }],
-      ...{ tokenSecretFile: "token-secret", nostr: { keyFile: "key-server.key" }, peers: { fromRegistry: false } },
-      ...{ web: { tokenDifficulty: 1 }, proxy: { host: "127.0.0.1", httpPort: await freePort(), certificate } },
+      tokenSecretFile: "token-secret",
+      nostr: { keyFile: "key-server.key" },
+      peers: { fromRegistry: false },
+      web: { tokenDifficulty: 1 },
+      proxy: { host: "127.0.0.1", httpPort: await freePort(), certificate },
       sequencer: { ...LOCAL.sequencer, sender: keyOf(ACCOUNTS.sequencer), threads: 1 },
-      ...{ sponsor: { ...LOCAL.sponsor, sender: keyOf(ACCOUNTS.sponsor) }, stake: LOCAL.stake },
+      sponsor: { ...LOCAL.sponsor, sender: keyOf(ACCOUNTS.sponsor) },
+      stake: LOCAL.stake,
     });
     const secrets = ["token-secret", "key-server.key"].map((name) => [name, randomBytes(32).toString("hex")] as const);
     for (const machine of [BALANCER, FIRST, SECOND]) {
@@ -194,12 +201,13 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
 
   after(async function () {
     if (this.test?.parent?.tests.some(({ state }) => state !== "passed") === true) {
-      for (const machine of supervisors.keys())
+      for (const machine of supervisors.keys()) {
         console.log(
           logOf(machine)
             .replace(/^\{"level":"info".*\n/gm, "")
             .slice(-6_000),
         );
+      }
     }
     await Promise.all(browsers.map((browser) => browser.close()));
     await Promise.all([...supervisors.values(), ...proxies.values()].map((each) => each.stop()));
@@ -226,8 +234,9 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     await mark(players[0], 0);
     await mark(players[1], 4);
     await turn(players[0]);
-    for (const server of ["web1", "web2"])
+    for (const server of ["web1", "web2"]) {
       expect(await metric("current_sessions", "web_sockets", server), server).to.be.at.least(1);
+    }
   });
 
   it("lets them chat, finish the game and withdraw after the leader's machine loses power", async () => {

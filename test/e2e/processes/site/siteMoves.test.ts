@@ -203,8 +203,9 @@ describe("Moving a site to PostgreSQL", () => {
   it("leaves the files usable if a database is unreachable or is shared with the sequencer", async () => {
     const { folder, onFiles } = await stoppedSite();
     const [url] = urls;
-    for (const ofSequencer of [url, "postgres://sequencer@127.0.0.1:1/sequencer"])
+    for (const ofSequencer of [url, "postgres://sequencer@127.0.0.1:1/sequencer"]) {
       expect(await codeOf(move(configured(folder, url, ofSequencer)))).to.equal("MOVE_FAILED");
+    }
     expect(await contentOf(onFiles)).to.deep.equal(await contentOf(template));
   });
 

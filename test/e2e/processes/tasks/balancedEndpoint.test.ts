@@ -43,7 +43,9 @@ describe("a deployment through an endpoint with several nodes", () => {
       await node.rpc("hardhat_setBalance", [deployer.address, toQuantity(parseEther("100"))]);
       const { timestamp } = await node.rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
       const choice = {
-        ...{ chainId: BigInt(CHAIN_ID), multisig: account("multisig"), guardian: account("guardian") },
+        chainId: BigInt(CHAIN_ID),
+        multisig: account("multisig"),
+        guardian: account("guardian"),
         genesis: {
           epoch: 1n,
           validUntil: BigInt(timestamp) + 500_000n,

@@ -39,7 +39,8 @@ describe("npx hardhat", () => {
     expect(state.output).to.contain("none differs");
 
     const folder = temporaryFolder("airdrop-");
-    const [list, tree] = [join(folder, "list.csv"), join(folder, "tree.json")];
+    const list = join(folder, "list.csv");
+    const tree = join(folder, "tree.json");
     await writeFile(list, `${account("somebody")},1\n`);
     const built = await hardhat(["airdrop:build", "--csv", list, "--out", tree], environment);
     expect(built.code, built.output).to.equal(0);

@@ -44,7 +44,8 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     provider = new JsonRpcProvider(endpoint.url, Network.from(CHAIN_ID), options);
     const deployer = new Wallet(id("a deployer with a keystore"));
     const file = await writeDeploymentFile();
-    const [keystore, password] = [join(dirname(file), "deployer.json"), join(dirname(file), "password")];
+    const keystore = join(dirname(file), "deployer.json");
+    const password = join(dirname(file), "password");
     await writeKeystore(keystore, deployer.privateKey, "secret", { light: true });
     await writeFile(password, "secret\n", { mode: 0o600 });
     const { timestamp } = await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", ["latest", false]);

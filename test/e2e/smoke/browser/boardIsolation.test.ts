@@ -21,8 +21,9 @@ const BOARD = readFileSync(join(__dirname, "../../browser/hostileBoard.html"));
 
 function startChromium(): Promise<Browser> {
   const executablePath = findChromium();
-  if (executablePath === undefined)
+  if (executablePath === undefined) {
     throw new Error("no browser: install Chromium, or name it in the variable CHROMIUM");
+  }
   const args = ["--site-per-process", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
   return launch({ executablePath, headless: "shell", args, timeout: SLOW.timeout });
 }
@@ -152,8 +153,9 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       // The browser has just cached this board for its frame.
       const statuses: number[] = [];
       const record = ({ url, headers }: IncomingMessage, response: ServerResponse): void => {
-        if (url?.startsWith("/boards/") && headers["sec-fetch-dest"] === "document")
+        if (url?.startsWith("/boards/") && headers["sec-fetch-dest"] === "document") {
           response.once("finish", () => statuses.push(response.statusCode));
+        }
       };
       site.web.server.on("request", record);
       for (const [at, origin] of [site.filesOrigin, site.origin].entries()) {

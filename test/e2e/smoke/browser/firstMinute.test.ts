@@ -23,7 +23,8 @@ function bestCell(labels: readonly string[]): number | undefined {
 /** Plays tic-tac-toe against the bot until the player has won a game. */
 async function beatTheBot(page: Page): Promise<void> {
   const cells = boardOf(page).getByRole("button", { name: /^Row/ });
-  const [status, result] = [page.locator(".table-status [role=status]"), page.locator(".ending h2")];
+  const status = page.locator(".table-status [role=status]");
+  const result = page.locator(".ending h2");
   for (let games = 0; games < MAX_GAMES; games++) {
     for (let marks = 0; ; marks += 2) {
       const isReady = async (): Promise<boolean> =>
@@ -114,7 +115,9 @@ describe("A visitor's first minute", () => {
   });
 
   it("shows who is playing and a game to watch, and lists a player's game in the inbox", async () => {
-    const [{ page: ada }, { page: bob }, { page }] = [await visitor(), await visitor(), await visitor()];
+    const { page: ada } = await visitor();
+    const { page: bob } = await visitor();
+    const { page } = await visitor();
     const [first] = await meet(ada, bob, "rock-paper-scissors");
     await page.goto("/");
     await see(page.getByRole("link", { name: /^Rock/ }), /\d+ playing/);

@@ -21,7 +21,8 @@ import { meet, turn } from "../../browser/table";
 describe("A hostile board at a table with stakes", () => {
   let browser: Browser;
   let [first, second] = [] as unknown as readonly [Page, Page];
-  let [attack, foreign] = ["", ""];
+  let attack = "";
+  let foreign = "";
   let release: () => Promise<number>;
   /** Everything that has reached the foreign server. */
   const leaks: string[] = [];
@@ -61,7 +62,8 @@ describe("A hostile board at a table with stakes", () => {
     await Promise.all([once(server.listen(0, "127.0.0.1"), "listening"), once(stun.bind(0, "127.0.0.1"), "listening")]);
     foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
     attack = `attack("${foreign}", "127.0.0.1:${stun.address().port}")`;
-    const [site, key] = [(await playground()).webApp.url, Wallet.createRandom().privateKey];
+    const site = (await playground()).webApp.url;
+    const key = Wallet.createRandom().privateKey;
     copyFileSync(join(__dirname, "../../browser/hostileBoard.html"), join(folder, "board.html"));
     copyFileSync(join(__dirname, "../../../../sdk/template/picture.png"), join(folder, "picture.png"));
     writeFileSync(

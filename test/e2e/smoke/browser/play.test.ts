@@ -65,7 +65,8 @@ describe("Two people without a wallet", () => {
     await see(bob.page, "0.1 BNB · 2 players");
     await follow(bob.page, link);
     const [first, second] = await bySeats(ada.page, bob.page);
-    const [spectator, table] = [await newPerson(browser, local.webApp.url), first.url()];
+    const spectator = await newPerson(browser, local.webApp.url);
+    const table = first.url();
     await spectator.page.goto(table);
     const session = `/rollup/sessions/${/table\/(\d+)/.exec(table)?.[1]}`;
     const running: unknown = await (await first.request.get(session)).json();

@@ -27,7 +27,8 @@ import { playground } from "../../browser/playground";
 const REJECTING_RECEIVER = "0x6001600c60003960016000f300";
 
 async function newAccountOn({ provider, account }: LocalChain): Promise<NonceManager> {
-  const [wallet, bank] = [Wallet.createRandom(provider), account(ACCOUNTS.bob)];
+  const wallet = Wallet.createRandom(provider);
+  const bank = account(ACCOUNTS.bob);
   bank.reset();
   await (await bank.sendTransaction({ to: wallet, value: parseEther("1") })).wait();
   return new NonceManager(wallet);
@@ -35,7 +36,8 @@ async function newAccountOn({ provider, account }: LocalChain): Promise<NonceMan
 
 /** Gives an account five pieces of a new game's item, and five of a bound one. Returns the first one's id. */
 async function giveItems(home: LocalChain, to: string): Promise<bigint> {
-  const [{ registry, assets }, studio] = [home.deployment.games!, await newAccountOn(home)];
+  const { registry, assets } = home.deployment.games!;
+  const studio = await newAccountOn(home);
   await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
   const gameId = await registry.gameCount();
   const idOf = (bound: boolean) =>
@@ -58,8 +60,9 @@ async function giveItems(home: LocalChain, to: string): Promise<bigint> {
 
 async function fill(page: Page, from: string, to: string, amount: string, receiver = "") {
   await open(page, "Wallet", "Bridge");
-  for (const [name, option] of Object.entries({ From: from, To: to, Token: "Items" }))
+  for (const [name, option] of Object.entries({ From: from, To: to, Token: "Items" })) {
     await page.getByRole("combobox", { name, exact: true }).selectOption(option);
+  }
   const items = page.getByRole("combobox", { name: "Item", exact: true });
   await whileWatching(page, items.waitFor(SLOW));
   expect(await items.locator("option").count(), "no bound item is offered").to.equal(1);
@@ -70,7 +73,8 @@ async function fill(page: Page, from: string, to: string, amount: string, receiv
 
 describe("An item", () => {
   it("goes to the other chain and comes back, and is reclaimed from a receiver that refuses it", async () => {
-    const [browser, { webApp, network }] = [await startBrowser(), await playground()];
+    const browser = await startBrowser();
+    const { webApp, network } = await playground();
     try {
       const { page, leave } = await newPerson(browser, webApp.url, "phone");
       const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.remote)]);

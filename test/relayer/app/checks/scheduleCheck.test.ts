@@ -241,8 +241,9 @@ describe("The check of scheduled calls", () => {
       await mine(2_000);
       onRequest = (method, [filter]) => {
         if (method.endsWith("Receipts") || method.endsWith("Receipt")) throw new Error(error);
-        if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) <= oldest)
+        if (method === "eth_getLogs" && Number((filter as { fromBlock: string }).fromBlock) <= oldest) {
           throw new Error(error);
+        }
       };
       expect((await read()).problems).to.deep.equal(problems);
     });

@@ -8,8 +8,10 @@ import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** Runs a check for some rounds. Returns the problems in the metrics after each round, and the log. */
 async function watch(check: StateCheck, rounds: number) {
-  const [metrics, stop] = [new CheckMetrics(), new AbortController()];
-  const [reported, logged] = [[] as string[], [] as Record<string, unknown>[]];
+  const metrics = new CheckMetrics();
+  const stop = new AbortController();
+  const reported = [] as string[];
+  const logged = [] as Record<string, unknown>[];
   const log = createLog({ operator: "one", level: "info" }, { write: (line) => void logged.push(JSON.parse(line)) });
   let now = 0;
   const sleep = async (ms: number): Promise<void> => {
@@ -24,7 +26,9 @@ async function watch(check: StateCheck, rounds: number) {
 /** Returns a check that finds one of `results` in each round. */
 function scripted(results: (Problem["name"] | Error | undefined)[], record?: () => Promise<void>): StateCheck {
   return {
-    ...{ name: "validator", subject: "bsc", labels: { chain: "56" } },
+    name: "validator",
+    subject: "bsc",
+    labels: { chain: "56" },
     async read() {
       const name = results.shift();
       if (name instanceof Error) throw name;
@@ -68,7 +72,8 @@ describe("The checks of a running process", () => {
     expect(checks.map(({ labels }) => labels)).to.deep.equal([{ directory: large.path }]);
     const { reported, metrics } = await watch(checks[0]!, 1);
     expect(reported).to.deep.equal(["DiskSpaceLow"]);
-    const [free, size] = [(await metrics.diskFree.get()).values[0], (await metrics.diskSize.get()).values[0]];
+    const free = (await metrics.diskFree.get()).values[0];
+    const size = (await metrics.diskSize.get()).values[0];
     expect(free?.value).to.be.within(1, size?.value ?? 0);
   });
 });

@@ -14,7 +14,9 @@ import { writeRollupDeployment } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** Accounts of the fixture. */
-const [SEQUENCER, OTHER, STRANGER] = [1, 2, 4];
+const SEQUENCER = 1;
+const OTHER = 2;
+const STRANGER = 4;
 
 async function posted() {
   const fixture = await deployRollup();

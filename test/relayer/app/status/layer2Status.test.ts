@@ -16,7 +16,8 @@ import { accountOf } from "../../../support/localAccounts";
 import { writeDeploymentFile, writeRollupDeployment } from "../../../support/deploymentFile";
 
 /** Accounts of the fixture. */
-const [SEQUENCER, STRANGER] = [1, 4];
+const SEQUENCER = 1;
+const STRANGER = 4;
 const CERTIFIED = 5n;
 
 async function posted() {
@@ -60,7 +61,10 @@ describe("relayer status about a rollup", () => {
     const { port } = own.address() as AddressInfo;
     const deployment = follows ? await writeRollupDeployment(fixture) : writeDeploymentFile(31_337);
     const config = {
-      ...{ operator: "one", roles, send: true, api: { port } },
+      operator: "one",
+      roles,
+      send: true,
+      api: { port },
       chains: [{ name: "home", deployment, rpcUrls: [endpoint.url], finality: "latest" }],
       signer: { privateKey: accountOf(STRANGER).privateKey },
       sender: { privateKey: accountOf(sender).privateKey },

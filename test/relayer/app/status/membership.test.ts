@@ -44,7 +44,8 @@ describe("relayer status about its own validator", () => {
     const { signal } = new AbortController();
     const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
 
-    const [metrics, problems] = [new CheckMetrics(), [] as string[]];
+    const metrics = new CheckMetrics();
+    const problems = [] as string[];
     const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
     const { balances, schedules } = store;
     const deps = { access, signers: [address], sender: undefined, balances, schedules, clock: systemClock };
@@ -72,7 +73,8 @@ describe("relayer status about its own validator", () => {
       'relayer_quorum_reserve{chain="31337"} -2',
     ]);
     await registry.revoke();
-    const [inactive, deadline] = [await observe(deployment), await registry.closableAt(operator)];
+    const inactive = await observe(deployment);
+    const deadline = await registry.closableAt(operator);
     expect(inactive.line)
       .to.match(/^! .*npx hardhat validator:unjail --network localhost$/)
       .and.contain(isoTime(deadline));

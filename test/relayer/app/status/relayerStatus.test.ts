@@ -15,7 +15,8 @@ describe("relayer status where nothing answers", () => {
   after(() => store.close());
 
   it("needs the operator for each state that is unknown, and says what it has itself, and that the process does not answer", async () => {
-    const [port, unavailable] = [await freePort(), await freePort()];
+    const port = await freePort();
+    const unavailable = await freePort();
     const config = twoChains(() => ({ rpcUrls: [`http://127.0.0.1:${unavailable}`] }), { api: { port }, send: true });
     const since = Date.UTC(2026, 0, 2, 3, 4, 5);
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };

@@ -184,10 +184,12 @@ describe("batchesOf", () => {
           expect(batch.gas <= DEFAULT_LIMITS.maxGas).to.equal(true);
         }
         // The smallest item of each kind is always included: either may be next.
-        if (rest.messages > 0)
+        if (rest.messages > 0) {
           expect(found.some(({ messages, results }) => messages > 0 && results === 0)).to.equal(true);
-        if (rest.results > 0)
+        }
+        if (rest.results > 0) {
           expect(found.some(({ messages, results }) => results > 0 && messages === 0)).to.equal(true);
+        }
         const [fullest] = found;
         if (fullest === undefined) return;
         const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(all, fullest, RECIPIENT)]);

@@ -363,7 +363,8 @@ export class FakeChain implements ChainReader, EpochReader {
     if (news.length > 0 && reached !== header.resAcc) revert("ResultMismatch", [reached, header.resAcc]);
 
     const decoded = messages.map(decodeMessage);
-    const [first, last] = [inbox.inSeq + 1n, decoded.at(-1)?.seq ?? 0n];
+    const first = inbox.inSeq + 1n;
+    const last = decoded.at(-1)?.seq ?? 0n;
     if (news.length === 0 && last < first) revert("NothingToDeliver", []);
     let expected = decoded[0]?.seq ?? first;
     if (expected > first) revert("MessageOutOfOrder", [expected, first]);
@@ -437,7 +438,9 @@ export class FakeChain implements ChainReader, EpochReader {
 
   private snapshot(): () => void {
     const { lane, pending } = this;
-    const [executed, failed, sent] = [this.executed.length, this.failed.length, [...this.pending]];
+    const executed = this.executed.length;
+    const failed = this.failed.length;
+    const sent = [...this.pending];
     const epochs = new Map(this.epochs);
     const validUntil = new Map(this.validUntil);
     return () => {

@@ -124,7 +124,8 @@ export class FakeHome implements ChainReader, EpochReader {
   }
 
   finalized(): Promise<VerifiedBlock> {
-    const [number, timestamp] = [this.finalizedBlock, this.timestamp];
+    const number = this.finalizedBlock;
+    const timestamp = this.timestamp;
     return Promise.resolve({ number, timestamp, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash });
   }
 

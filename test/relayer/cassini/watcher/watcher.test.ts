@@ -277,8 +277,9 @@ describe("SharedLogs", () => {
       },
     });
     const read = async (first: bigint): Promise<void> => {
-      for (let from = first; from <= 1_000n;)
+      for (let from = first; from <= 1_000n;) {
         from = (await logs.page({ from, to: 1_000n, attempt: 0 }, signal)).to + 1n;
+      }
     };
     await Promise.all([read(1n), read(1n), read(1n)]);
     expect(asked).to.have.length(10);

@@ -136,7 +136,8 @@ describe("BatchReader", () => {
   it("checks a blob by its proof, and computes the commitment only where an endpoint gives none [FOLLOWER-1]", async () => {
     const claimed = new Uint8Array(32).fill(7);
     const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed }]) as [Uint8Array];
-    const [commitment, other] = [blob.slice(0, 48), new Uint8Array(48)];
+    const commitment = blob.slice(0, 48);
+    const other = new Uint8Array(48);
     const chain = new Chain((number) => number, [versionedHash(commitment)]);
     const jobs: string[] = [];
     const counting = {
@@ -145,7 +146,8 @@ describe("BatchReader", () => {
     };
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover: counting });
     const read = () => batches.read(chain.latest, signal).catch(({ message }: Error) => message);
-    const [good, bad] = [new Uint8Array(48).fill(1), new Uint8Array(48)];
+    const good = new Uint8Array(48).fill(1);
+    const bad = new Uint8Array(48);
     const none = "these are other blobs";
 
     chain.served = [{ blob, commitment, proof: good }];

@@ -55,7 +55,8 @@ describe("batches read ahead of their execution", () => {
     const found = [];
     for await (const { posted, inputs } of source.from(20)) found.push([posted.batch.number, inputs]);
     const expected = Array.from({ length: 20 }, (_, i) => {
-      const [number, from] = [BigInt(i + 1), 7 + 2 * i];
+      const number = BigInt(i + 1);
+      const from = 7 + 2 * i;
       return [
         number,
         {

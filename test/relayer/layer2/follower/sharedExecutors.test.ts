@@ -61,8 +61,9 @@ describe("the answers that a sequencer shares with its follower", () => {
   it("are not pushed out by refused or light moves, and are forgotten after 2,048 others", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     const submit = async (changed: Partial<RulesCall>): Promise<void> => {
-      for (let player = 1; player <= 2_048; player++)
+      for (let player = 1; player <= 2_048; player++) {
         await ofSequencer.execute({ ...MOVE, player, ...changed } as RulesCall);
+      }
     };
     await ofSequencer.execute(MOVE);
     await submit({ move: REJECTED });

@@ -34,7 +34,8 @@ for (const [library, kzg] of libraries) {
 
     it("accepts a blob by its proof, and no other blob, commitment or proof", () => {
       const blob = powers();
-      const [commitment, proof] = [getBytes(COMMITMENT), getBytes(PROOF)];
+      const commitment = getBytes(COMMITMENT);
+      const proof = getBytes(PROOF);
       expect(kzg.verifyBlobKzgProof(blob, commitment, proof)).to.equal(true);
       const other = Uint8Array.from(blob);
       other[BLOB_BYTES - 1]! ^= 1;
@@ -58,7 +59,9 @@ for (const [library, kzg] of libraries) {
 
 describe("The check of a blob that browsers make", () => {
   const [, kzg] = libraries.at(-1)!;
-  const [commitment, proof, infinity] = [getBytes(COMMITMENT), getBytes(PROOF), getBytes(INFINITY)];
+  const commitment = getBytes(COMMITMENT);
+  const proof = getBytes(PROOF);
+  const infinity = getBytes(INFINITY);
 
   it("has the point of the trusted setup, and the versioned hash", () => {
     expect(SECRET_IN_G2).to.equal(trustedSetup.g2_monomial[1]);

@@ -50,7 +50,9 @@ describe("what a rollup's node tells others", () => {
       routes: [
         (server) =>
           nodeRoutes(server, {
-            ...{ rollup: ROLLUP, store, snapshots: new SnapshotFiles(directory, 3_600n) },
+            rollup: ROLLUP,
+            store,
+            snapshots: new SnapshotFiles(directory, 3_600n),
             progress: async () => progress,
           }),
       ],

@@ -10,7 +10,9 @@ import { createLog } from "../../../../runtime/log/log";
 import { Metrics } from "../../../../runtime/metrics/metrics";
 
 describe("the sequencer's probe", () => {
-  const [key, tokens, { signal }] = [newProbeKey(), new Tokens("secret"), new AbortController()];
+  const key = newProbeKey();
+  const tokens = new Tokens("secret");
+  const { signal } = new AbortController();
   let app: FastifyInstance;
 
   beforeEach(() => void (app = fastify()));
@@ -31,7 +33,8 @@ describe("the sequencer's probe", () => {
   }
 
   it("uses a new connection each time, and fails once nothing listens", async () => {
-    const [subjects, sockets] = [[] as unknown[], new Set<unknown>()];
+    const subjects = [] as unknown[];
+    const sockets = new Set<unknown>();
     app.addHook("onRequest", async ({ headers, socket }) => {
       subjects.push(tokens.subjectOf(headers.authorization?.replace("Bearer ", "") ?? ""));
       sockets.add(socket);
@@ -80,12 +83,15 @@ describe("the sequencer's probe", () => {
 
 describe("the outage monitor", () => {
   it("counts the seconds of each outage, and logs a long one once, but not the time as a standby", async () => {
-    const [metrics, lines, end] = [new Metrics(), [] as { readonly level: string }[], new AbortController()];
+    const metrics = new Metrics();
+    const lines = [] as { readonly level: string }[];
+    const end = new AbortController();
     let now = 0;
     const sleep = async (milliseconds: number): Promise<void> => void ((now += milliseconds) >= 60_000 && end.abort());
     const errors = new Set<string | undefined>();
     const monitor: OutageMonitor = new OutageMonitor({
-      ...{ metrics, clock: { now: () => now, monotonic: () => now, sleep } },
+      metrics,
+      clock: { now: () => now, monotonic: () => now, sleep },
       log: createLog({ operator: "test", level: "info" }, { write: (line) => lines.push(JSON.parse(line)) }),
       probe: {
         origin: "https://play.example",

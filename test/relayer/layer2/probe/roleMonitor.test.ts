@@ -9,7 +9,8 @@ describe("the monitor of a sequencer's role", () => {
   const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
   it("publishes the role as metrics, and reports each loss of the leadership once", async () => {
-    const [metrics, stepDowns] = [new Metrics(), new Array<boolean>()];
+    const metrics = new Metrics();
+    const stepDowns = new Array<boolean>();
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
     const monitor: RoleMonitor = new RoleMonitor({ log, metrics, clock }, () => stepDowns.push(monitor.maySend));
     const { l2Leader, l2Term, l2StandbyReady, l2StandbyLag } = metrics;

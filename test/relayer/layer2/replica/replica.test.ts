@@ -68,8 +68,9 @@ describe("a replica", () => {
     const executor = create();
     await executor.apply(batch, batch.inputs);
     const leaves = new Map<number, Uint8Array>();
-    for (let index = 1; index < executor.ledger.nextLeaf; index++)
+    for (let index = 1; index < executor.ledger.nextLeaf; index++) {
       leaves.set(index, executor.ledger.bytes(index) ?? new Uint8Array());
+    }
 
     const replica = create();
     const before = replica.ledger.state();

@@ -51,7 +51,11 @@ describe("the state of a follower in a file", () => {
   function fileOf(change: Partial<ReplicaFileOptions> = {}): ReplicaFile {
     const { crypto } = batches;
     const file = new ReplicaFile({
-      ...{ directory, rollup: ROLLUP, provesFinal: true, cacheBytes: CACHE_BYTES, crypto },
+      directory,
+      rollup: ROLLUP,
+      provesFinal: true,
+      cacheBytes: CACHE_BYTES,
+      crypto,
       clock: { monotonic: () => 0 },
       ...change,
     });
@@ -108,7 +112,8 @@ describe("the state of a follower in a file", () => {
     for (let round = 0; round < 15; round++) {
       const undos = both.map(() => []) as ReturnType<Ledger["commit"]>[][];
       for (let change = 0; change < 30; change++) {
-        const [index, value] = [1 + random.below(2_000), leaf()];
+        const index = 1 + random.below(2_000);
+        const value = leaf();
         for (const each of both) each.put(index, value);
       }
       const read = 1 + random.below(2_000);

@@ -28,7 +28,8 @@ async function main(): Promise<void> {
   const random = new Random(process.pid);
   writeSync(1, "begun\n");
   for (;;) {
-    const [final, at] = [replica.final.batch.number, replica.at.batch.number];
+    const final = replica.final.batch.number;
+    const at = replica.at.batch.number;
     const back = at - BigInt(random.below(6));
     if (at === BATCHES || random.below(4) === 0) replica.rollBack(back > final ? back : final);
     await batches.follow(replica, replica.at.batch.number + (replica.at.batch.number < BATCHES ? 1n : 0n));

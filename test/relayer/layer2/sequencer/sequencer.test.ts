@@ -120,8 +120,9 @@ describeOnBothLogs("sequencer", () => {
       const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
       await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
       // The first two are sealed as soon as they have content, the third stays open.
-      if (nonce < 2n)
+      if (nonce < 2n) {
         await until("the transaction's batch is sealed", () => running.sequencer.unposted === Number(nonce) + 1);
+      }
     }
     release();
     const sizes = (): readonly number[] => chain.batches.slice(before).map(({ sealed }) => sealed?.transactions ?? 0);

@@ -77,7 +77,8 @@ describe("signatures of the ledger", () => {
     await ofSequencer.recover(own);
     const move = itemOf(5);
     ofSequencer.remember?.(move, crypto.recover(move.digest, move.signature));
-    const [foreign, otherKey] = [itemOf(3), itemOf(1, player(4).key)];
+    const foreign = itemOf(3);
+    const otherKey = itemOf(1, player(4).key);
     const found = await ofFollower.recover([foreign, own[0]!, otherKey, move, own[2]!]);
     expect(readable(found)).to.deep.equal([
       ...[3, 0, 4, 5].map((number) => hexlify(player(number).address)),

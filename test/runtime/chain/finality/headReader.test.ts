@@ -136,7 +136,8 @@ describe("The reader of heads", () => {
   });
 
   it("serves the other loops if one gives up", async () => {
-    const [heads, noSleepClock] = [reader(), new AbortController()];
+    const heads = reader();
+    const noSleepClock = new AbortController();
     const given = heads.newest(noSleepClock.signal);
     noSleepClock.abort();
     expect(await given.catch(thrown)).to.equal(noSleepClock.signal.reason);

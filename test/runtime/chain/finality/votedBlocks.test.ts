@@ -141,7 +141,9 @@ describe("Final blocks by the votes of BSC's validators", () => {
       Number((await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", [toQuantity(number), false])).timestamp);
     let now = await timeOf(8);
     const votes = {
-      ...{ trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, clock: { now: () => now } },
+      trustedBlock: await hashOf(0),
+      epochLength: EPOCH_LENGTH,
+      clock: { now: () => now },
       memory: { load: async () => undefined, save: async () => undefined },
     };
     const sparing = await reader(0, { votes, hedgeMs: TIMEOUT_MS });
@@ -162,7 +164,8 @@ describe("Final blocks by the votes of BSC's validators", () => {
 
   it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes [CHAIN-1]", async () => {
     await mine(10);
-    const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];
+    const checked = await reader();
+    const believing = await reader(0, { votes: undefined });
     setAll({ kind: "forgedHeader" });
     expect((await believing.finalized(signal)).hash).not.to.equal(await hashOf(9));
     expect(await codeOf(checked.finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");

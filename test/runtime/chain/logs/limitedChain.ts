@@ -33,7 +33,8 @@ export class LimitedChain {
     const logs: ChainLog[] = [];
     for (let at = Math.ceil(from / this.every); at * this.every <= to; at++) {
       const hash = `0x${at.toString(16).padStart(64, "0")}`;
-      const [address, topics] = [ADDRESSES[at % ADDRESSES.length]!, [TOPICS[at % TOPICS.length]!]];
+      const address = ADDRESSES[at % ADDRESSES.length]!;
+      const topics = [TOPICS[at % TOPICS.length]!];
       const blockNumber = BigInt(at * this.every);
       logs.push({ address, topics, data: "0x", blockNumber, blockHash: hash, transactionHash: hash, logIndex: 0 });
     }
@@ -43,8 +44,9 @@ export class LimitedChain {
   readonly ask: Ask = async (method, [first]) => {
     if (method === "eth_chainId") return "0x38";
     if (method === "eth_blockNumber") return toQuantity(this.head);
-    if (method === "eth_getBlockByNumber")
+    if (method === "eth_getBlockByNumber") {
       return { timestamp: first, logsBloom: Number(first) % this.every === 0 ? "0x01" : "0x00" };
+    }
     if (method !== "eth_getLogs") throw new RpcError("chain", method, -32_601, "no such method", undefined);
     return this.getLogs(first as Filter).map((log) => ({
       ...log,
@@ -56,11 +58,14 @@ export class LimitedChain {
   private getLogs({ address, topics: [topic] = [], fromBlock, toBlock }: Filter): readonly ChainLog[] {
     const { blocks = Infinity, results = Infinity, addresses = Infinity, topics = Infinity } = this.limits;
     const { rate = Infinity, history = 0 } = this.limits;
-    const [from, to] = [Number(fromBlock), toBlock === "latest" ? this.head : Number(toBlock)];
-    const [emitters, events] = [[address ?? []].flat(), [topic ?? []].flat()];
+    const from = Number(fromBlock);
+    const to = toBlock === "latest" ? this.head : Number(toBlock);
+    const emitters = [address ?? []].flat();
+    const events = [topic ?? []].flat();
     const rejectIf = (isExceeded: boolean): void => {
-      if (isExceeded && this.error)
+      if (isExceeded && this.error) {
         throw new RpcError("chain", "eth_getLogs", this.error.code, this.error.message, undefined);
+      }
     };
     rejectIf(++this.requests % rate === 0 || from < history);
     rejectIf(to - from >= blocks || emitters.length > addresses || events.length > topics);

@@ -34,20 +34,23 @@ describe("LogHistory", () => {
   }
 
   it("reads all logs under every combination of limits, with a number of requests that is close to the minimum", async () => {
-    for (const blocks of [5, 300, 5_000])
-      for (const addresses of [1, 10, 47])
+    for (const blocks of [5, 300, 5_000]) {
+      for (const addresses of [1, 10, 47]) {
         for (const topics of [4, 13]) {
           const chain = new LimitedChain(blocks * 20, blocks, { blocks, addresses, topics });
           expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, chain.head));
           const minimum = 20 * Math.ceil(ADDRESSES.length / addresses) * Math.ceil(TOPICS.length / topics);
           expect(chain.requests, JSON.stringify(chain.limits)).to.be.lessThan(6 * minimum + 100);
         }
+      }
+    }
   });
 
   for (const percent of [10, 25, 35]) {
     it(`keeps its requests large if ${percent}% of them fail at random with an unknown error`, async () => {
       const chain = new LimitedChain(30_000, 70, { blocks: 300 });
-      let [seed, requests] = [1, 0];
+      let seed = 1;
+      let requests = 0;
       const ask: Ask = async (method, params) => {
         if (++requests > 1_000) throw new Error("too many requests for 100 pages");
         seed = (seed * 48_271) % 2_147_483_647;
@@ -87,7 +90,8 @@ describe("LogHistory", () => {
   });
 
   it("gives up on an endpoint that serves no logs, without reading receipts", async () => {
-    const [chain, methods] = [new LimitedChain(10_000_000, 10, { blocks: 0 }), new Set<string>()];
+    const chain = new LimitedChain(10_000_000, 10, { blocks: 0 });
+    const methods = new Set<string>();
     const { from, to, failure } = await search((method, params) => (methods.add(method), chain.ask(method, params)));
     expect([from - to, failure, methods.has("eth_getBlockReceipts")]).to.deep.equal([1n, "nein", false]);
     expect(chain.requests).to.be.lessThan(40);
@@ -99,8 +103,9 @@ describe("LogHistory", () => {
       const block = { fromBlock: "0x7d0", toBlock: "0x7d0" };
       if (method === "eth_getBlockReceipts") return [{ logs: await chain.ask("eth_getLogs", [block]) }];
       const response = await chain.ask(method, params);
-      if (method === "eth_getLogs" && JSON.stringify(response).includes('"0x7d0"'))
+      if (method === "eth_getLogs" && JSON.stringify(response).includes('"0x7d0"')) {
         throw new RpcError("chain", method, 7, "nein", undefined);
+      }
       return response;
     };
     expectDeepEqual(await search(ask), { from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });

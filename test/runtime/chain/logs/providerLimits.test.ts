@@ -32,7 +32,8 @@ describe("Reading logs from a provider with limits", () => {
   });
 
   it("takes old logs from another endpoint if the first has silently pruned them", async () => {
-    const [pruned, full] = [new LimitedChain(500_000, 1, { history: 400_000 }), new LimitedChain(500_000, 1)];
+    const pruned = new LimitedChain(500_000, 1, { history: 400_000 });
+    const full = new LimitedChain(500_000, 1);
     pruned.error = undefined;
     const reader = await readerOf(pruned, full);
     const read = (attempt: number) => reader.page({ ...FILTER, from: 1n, to: 50n, attempt }, signal, 500_000n);
@@ -44,7 +45,8 @@ describe("Reading logs from a provider with limits", () => {
   });
 
   it("counts logs without data toward the size of a page that an endpoint has forced it to split", async () => {
-    const [chain, allowed] = [new LimitedChain(5_000, 7, { addresses: 10 }), [] as number[]];
+    const chain = new LimitedChain(5_000, 7, { addresses: 10 });
+    const allowed = [] as number[];
     const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => (
       allowed.push(maxBytes),
       chain.ask(method, params)

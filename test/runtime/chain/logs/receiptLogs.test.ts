@@ -4,7 +4,8 @@ import fastify, { type FastifyInstance } from "fastify";
 import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
 
-const [OURS, OTHER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+const OURS = `0x${"11".repeat(20)}`;
+const OTHER = `0x${"22".repeat(20)}`;
 const TOO_MANY = { error: { code: -32_005, message: "query returned more than 10000 results" } };
 const NO_METHOD = { error: { code: -32_601, message: "the method does not exist" } };
 
@@ -12,8 +13,13 @@ const NO_METHOD = { error: { code: -32_601, message: "the method does not exist"
 const RECEIPTS = Array.from({ length: 6 }, (_, at) => ({
   hash: id(`${at}`),
   logs: [OURS, OTHER].map((address, offset) => ({
-    ...{ address, topics: [], data: "0x", blockNumber: "0x7", blockHash: id("block") },
-    ...{ transactionHash: id(`${at}`), logIndex: toQuantity(2 * at + offset) },
+    address,
+    topics: [],
+    data: "0x",
+    blockNumber: "0x7",
+    blockHash: id("block"),
+    transactionHash: id(`${at}`),
+    logIndex: toQuantity(2 * at + offset),
   })),
 }));
 

@@ -41,7 +41,8 @@ describe("EndpointQuorum.currentEpoch", () => {
   });
 
   it("proves the current epoch and its set", async () => {
-    const [previous, elected] = [1n << 64n, 7n << 192n];
+    const previous = 1n << 64n;
+    const elected = 7n << 192n;
     await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(elected | previous | 7n, 32)]);
     await node.rpc("hardhat_setStorageAt", [GATEWAY, epochSlot(7n), toBeHex((99n << 160n) | BigInt(SET), 32)]);
     await node.rpc("hardhat_setCode", [SET, concat(["0x00", ...SIGNERS])]);

@@ -17,7 +17,8 @@ async function deployed() {
 
 /** Returns a channel of tic-tac-toe before its deposits. Its challenge time is an hour. */
 export async function channelOnChain() {
-  const [{ channels, code }, provider] = [await loadFixture(deployed), browserProvider()];
+  const { channels, code } = await loadFixture(deployed);
+  const provider = browserProvider();
   const venue = { chainId: (await provider.getNetwork()).chainId, channels };
   const accounts = [await provider.getSigner(0), await provider.getSigner(1)] as const;
   const participants = accounts.map(({ address }, me) => ({

@@ -40,7 +40,8 @@ describe("ChannelClient: a flood of messages", () => {
     // As the guard's poll, which also has to be answered in time.
     for (let timer = 0; timer < 3; timer++) await new Promise((resolve) => setTimeout(resolve, 0));
     expect(rules.calls).to.be.lessThan(MESSAGES);
-    for (let response = 0; response < MESSAGES; response++)
+    for (let response = 0; response < MESSAGES; response++) {
       expect((await peer.next("refuse")).code).to.equal("BAD_SETUP");
+    }
   });
 });

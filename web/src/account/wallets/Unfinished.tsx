@@ -23,8 +23,9 @@ const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
 };
 
 function stateText(entry: Entry): string {
-  if (entry.signed !== undefined && entry.state === "replaced")
+  if (entry.signed !== undefined && entry.state === "replaced") {
     return t("no longer pending. Check your balance to see whether it went through.");
+  }
   const isResent = entry.signed !== undefined && isOpen(entry);
   return isResent ? t("pending. This page keeps sending it, so do not send it again.") : ENTRY_STATES[entry.state];
 }

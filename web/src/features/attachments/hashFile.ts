@@ -19,8 +19,9 @@ export const sha256Of = async (content: Uint8Array): Promise<string> =>
  */
 export async function hashFile(file: File): Promise<HashedFile> {
   const bytes = file.size > MAX_BYTES ? undefined : await file.arrayBuffer().catch(() => undefined);
-  if (bytes === undefined)
+  if (bytes === undefined) {
     throw new UserFacingError("BAD_FILE", t("The file could not be read. Choose a single file of up to 256 MB."));
+  }
   const content = new Uint8Array(bytes);
   return { name: file.name, content, hash: await sha256Of(content) };
 }

@@ -16,10 +16,12 @@ type ClaimProps = ClubProps & { readonly claim: OpenClaim };
 
 /** An open claim, with the form to vote on it or to settle it. */
 export function ClaimCard(props: ClaimProps) {
-  const [{ club, me, claim }, amount] = [props, useSignal("")];
+  const { club, me, claim } = props;
+  const amount = useSignal("");
   const { id, claimant, asked, award, isVoting } = claim;
   const own = claim.payers.find(({ address }) => isSameAddress(me?.address, address));
-  const [title, isCut] = [t("Claim {id} by {claimant}", { id, claimant: accountText(claimant) }), award > club.room];
+  const title = t("Claim {id} by {claimant}", { id, claimant: accountText(claimant) });
+  const isCut = award > club.room;
   return (
     <section class="panel" aria-label={title}>
       <h2>{title}</h2>
@@ -67,7 +69,8 @@ export function ClaimCard(props: ClaimProps) {
 
 function Evidence({ club, claim }: ClaimProps) {
   const file = useSignal<File | undefined>(undefined);
-  const [hash, problem] = [useSignal(""), useSignal<string | undefined>(undefined)];
+  const hash = useSignal("");
+  const problem = useSignal<string | undefined>(undefined);
   useSignalEffect(() => {
     const chosen = file.value;
     [hash.value, problem.value] = ["", undefined];

@@ -44,7 +44,8 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
   if (result.value === undefined) return <Pending of={result} />;
   if (result.value === null) return <p>{t("This club does not exist on this network.")}</p>;
   const { club, claims, person } = result.value;
-  const [me, { warning }] = [user && person && { ...person, user }, tokenWarning(site, club)];
+  const me = user && person && { ...person, user };
+  const { warning } = tokenWarning(site, club);
   const props = { site, club, me };
   return (
     <div class="column cover" key={key}>
@@ -88,7 +89,8 @@ const Risk = ({ club, me }: ClubProps) => (
 );
 
 function History({ site, club, me }: ClubProps) {
-  const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
+  const kind = useSignal("clubmoney");
+  const pages = { money: useSignal(""), all: useSignal("") };
   const before = kind.value === "club" ? pages.all : pages.money;
   const query = `subject=${kind.value}:${club.id}${before.value}`;
   const result = useCachedQuery(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {

@@ -12,7 +12,8 @@ import { readClaims, readClub, readEvents, readPerson } from "./clubs";
 import { StandingBadge } from "./parts";
 
 export function ClubsPage() {
-  const [site, account] = [currentSite.value, connectedAccount.value?.address];
+  const site = currentSite.value;
+  const account = connectedAccount.value?.address;
   return (
     <SiteFrame title={t("Mutual cover")} back="/earn">
       <div class="column cover" key={account}>
@@ -49,14 +50,17 @@ async function readRow({ site, event, account }: ListProps, id: bigint) {
   if (event === "MemberInvited" && me?.standing !== "invited") return [];
   const cap = amountText(club.cap, club.token);
   // Club names are untrusted text, so this list shows them only for clubs that the user has joined.
-  if (me === undefined || event !== "MemberJoined")
+  if (me === undefined || event !== "MemberJoined") {
     return [{ id, me, name: "", detail: t("Members: {count}. Cap: {cap}.", { count: club.members.length, cap }) }];
-  const [balance, count] = [amountText(me.balance, club.token), (await readClaims(site, club)).length];
+  }
+  const balance = amountText(me.balance, club.token);
+  const count = (await readClaims(site, club)).length;
   return [{ id, me, name: club.name, detail: t("Your balance: {balance}. Open claims: {count}.", { balance, count }) }];
 }
 
 function List(props: ListProps) {
-  const [{ site, title, event, account }, before] = [props, useSignal("")];
+  const { site, title, event, account } = props;
+  const before = useSignal("");
   const query = `limit=10${account ? `&address=${account}` : ""}${before.value}`;
   const read = async () => {
     const { rows, next } = await readEvents(site, event, query);

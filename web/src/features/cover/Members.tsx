@@ -18,7 +18,8 @@ export function Members({ site, club, me }: ClubProps) {
   });
   const isNew = ({ address }: Person) => club.members.every((member) => member.address.toLowerCase() !== address);
   const people = [...club.members, ...(query.value ?? []).filter(isNew)];
-  const [voter, typed] = [me && isStaying(me) ? me.user : undefined, useTypedAccount(site)];
+  const voter = me && isStaying(me) ? me.user : undefined;
+  const typed = useTypedAccount(site);
   return (
     <Section title={t("Club members")}>
       <ul class="rows">

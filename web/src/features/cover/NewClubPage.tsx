@@ -11,9 +11,13 @@ import { createClub } from "./acts";
 export const NewClubPage = () => <AccountFrame title={t("Create a club")} back="/cover" Content={NewClub} />;
 
 function NewClub({ user }: AccountProps) {
-  const [{ site }, { route }] = [user, useLocation()];
+  const { site } = user;
+  const { route } = useLocation();
   const tokens = site.tokensOn(site.home).filter(({ address }) => address !== ZeroAddress);
-  const [name, cap, friends, chosen] = [useSignal(""), useSignal(""), useSignal(""), useSignal(site.cos.address)];
+  const name = useSignal("");
+  const cap = useSignal("");
+  const friends = useSignal("");
+  const chosen = useSignal(site.cos.address);
   const action = async (): Promise<void> => {
     const token = site.listedAt(chosen.value) ?? site.cos;
     const id = await createClub(user, token, { name: name.value, cap: cap.value, friends: friends.value });

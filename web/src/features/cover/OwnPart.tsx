@@ -18,8 +18,11 @@ interface OwnProps {
 
 /** Shows the connected account's membership status and balance in a club, and the actions available to it. */
 export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: boolean }) {
-  const [{ user, standing, balance }, { token }, text] = [me, club, standingText({ club, me })];
-  const [amount, free] = [useSignal(""), balance - lockedOf(club, me)];
+  const { user, standing, balance } = me;
+  const { token } = club;
+  const text = standingText({ club, me });
+  const amount = useSignal("");
+  const free = balance - lockedOf(club, me);
   return (
     <>
       <p key={text}>{text}</p>
@@ -87,7 +90,8 @@ function Deposit({ club, me: { user, address, standing } }: OwnProps) {
 }
 
 function NewClaim({ club, me }: OwnProps) {
-  const [amount, file] = [useSignal(""), useSignal<File | undefined>(undefined)];
+  const amount = useSignal("");
+  const file = useSignal<File | undefined>(undefined);
   const count = club.members.filter(({ standing }) => standing === "covered").length - 1;
   return (
     <details>

@@ -58,7 +58,8 @@ export async function createClub(
   token: Token,
   typed: Readonly<Record<"name" | "cap" | "friends", string>>,
 ): Promise<bigint | undefined> {
-  const [{ site }, cap] = [user, upTo(2n ** 96n - 1n, typed.cap, token)];
+  const { site } = user;
+  const cap = upTo(2n ** 96n - 1n, typed.cap, token);
   const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
   const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
@@ -92,7 +93,9 @@ export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
   });
 
 export async function deposit(user: ConnectedAccount, club: Club, text: string): Promise<string> {
-  const [{ token }, label, amount] = [club, t("Deposit"), parseAmount(text, club.token)];
+  const { token } = club;
+  const label = t("Deposit");
+  const amount = parseAmount(text, club.token);
   const locked = t("Up to {cap} stays locked until 14 days after you give notice.", {
     cap: exactText(club.cap, token),
   });

@@ -122,12 +122,11 @@ function Totals({ site, view }: ViewProps) {
 
 /** Shows how a staking reward is calculated, and until when rewards are funded. */
 function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
-  const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
-  const [own, all, day] = [
-    formatDecimal(stake.weight, cos),
-    formatDecimal(pool.weight + stake.weight, cos),
-    dayText(pool.fundedUntil),
-  ];
+  const reward = amountText(dailyReward(pool, stake), cos);
+  const paid = amountText(dailyPaid(pool, stake), cos);
+  const own = formatDecimal(stake.weight, cos);
+  const all = formatDecimal(pool.weight + stake.weight, cos);
+  const day = dayText(pool.fundedUntil);
   const limit = "floorWeight" in pool.cap ? formatDecimal(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
   return (
     <details class="formula">
@@ -181,7 +180,8 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
 
 function CosForm({ site, view }: ViewProps) {
   const { terms, pool, minimum, cooldownSeconds } = view.cos;
-  const [typed, chosen] = [useSignal(""), useSignal("0")];
+  const typed = useSignal("");
+  const chosen = useSignal("0");
   const term = terms[Number(chosen.value)] as LockPeriod;
   const pledge = () => cosPledge(site, view.cos, term, parseAmount(typed.value, site.cos));
   const valid = ifValid(pledge);
@@ -228,10 +228,12 @@ function CosForm({ site, view }: ViewProps) {
 function DelegationForm({ site, view }: ViewProps) {
   const open = view.delegation.validators.filter(({ closed }) => !closed);
   const indexed = useApi<Validators>("/validators").value?.validators;
-  const [typed, chosen] = [useSignal(""), useSignal("")];
+  const typed = useSignal("");
+  const chosen = useSignal("");
   const spending = () => {
-    if (!open.some(({ address }) => address === chosen.value))
+    if (!open.some(({ address }) => address === chosen.value)) {
       throw new UserFacingError("NO_VALIDATOR", t("Choose a validator."));
+    }
     return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
   };
   const action = async (): Promise<string> => {
@@ -287,7 +289,8 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   const [rate, commission, max] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
     percentText,
   );
-  const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
+  const bond = amountText(validator.bond, site.cos);
+  const slashed = percentText(slashedBps);
   const { checked = 0, missed = 0, publicUrl = "" } = indexed ?? {};
   const uptime = percentText(Math.floor((Number(BPS) * (checked - missed)) / checked));
   const facts = [

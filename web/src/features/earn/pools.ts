@@ -147,9 +147,11 @@ export function cosPledge(
   term: LockPeriod,
   amount: bigint,
 ): Spending {
-  const [{ cos }, client] = [site, site.client(COSStakingClient)];
-  if (amount < minimum)
+  const { cos } = site;
+  const client = site.client(COSStakingClient);
+  if (amount < minimum) {
     throw new UserFacingError("BAD_AMOUNT", t("The minimum stake is {amount}.", { amount: amountText(minimum, cos) }));
+  }
   const rewardsUntil = pool.fundedUntil;
   return {
     token: cos,

@@ -56,7 +56,8 @@ async function numbersOf(site: Site, { kind, client }: Pool, account: string): P
 async function stakeOf(site: Site, pool: Pool, account: string, number: bigint): Promise<readonly Position[]> {
   const { client, now } = pool;
   const isNode = pool.kind === "node";
-  const [nodes, pledges] = [site.client(NodeStakingClient), site.client(COSStakingClient)];
+  const nodes = site.client(NodeStakingClient);
+  const pledges = site.client(COSStakingClient);
   const [position, nodeState, name, waitSeconds] = await Promise.all([
     client.position(number),
     isNode ? nodes.stateOf(number) : undefined,
@@ -69,10 +70,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const isSlashed = nodeState === "slashed";
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
-  const [held, earned] = [
-    amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos),
-    amountText(reward, site.cos),
-  ];
+  const held = amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos);
+  const earned = amountText(reward, site.cos);
   const act = (isPossible: boolean, label: string, call: PreparedCall): Action | undefined =>
     isPossible ? { label, call: callOn(site.home, call) } : undefined;
   const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), client.prepareClaim(number, account));
@@ -150,8 +149,9 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
         return [{ ...names, state: t("Your share of game revenue."), action }];
       }
       if (due.code === "NothingOwed") return [];
-      if (due.code !== "EpochsOpen")
+      if (due.code !== "EpochsOpen") {
         return [{ ...names, state: t("This cannot be claimed right now. {message}", { message: await explain(due) }) }];
+      }
       const call = splitter.call("closeEpoch", [index, token.address, WEEKS_AT_ONCE]);
       return [
         {

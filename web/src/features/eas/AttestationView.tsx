@@ -81,7 +81,8 @@ const maySee = ({ isWithheld, attestation }: AttestationDetails): boolean =>
   !isWithheld || [attestation.writer, attestation.subject].includes(ownAddress());
 
 function Shown({ found }: Props) {
-  const [{ attestation, trace }, user] = [found, connectedAccount.value];
+  const { attestation, trace } = found;
+  const user = connectedAccount.value;
   const link = location.origin + location.pathname;
   return (
     <>
@@ -194,13 +195,15 @@ function Verdict({
   found: { attestations, marks },
   file: { name, hash, content },
 }: Props & { readonly file: HashedFile }) {
-  const [match, original] = [attestations.find(({ document }) => document === hash), unsalted(content)];
-  if (match === undefined)
+  const match = attestations.find(({ document }) => document === hash);
+  const original = unsalted(content);
+  if (match === undefined) {
     return (
       <p class="card problem">
         {t("{name} does not match this attestation. It is a different file, or it was modified.", { name })}
       </p>
     );
+  }
   return (
     <div class="card">
       {isInForce(match, marks.now) ? (

@@ -46,10 +46,12 @@ export function AttestationsPage({ id }: WithId) {
 /** Returns the lists to show for the URL's query parameters, as a map from API filter to list title. */
 function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, string>>): Record<string, string> {
   if (lot) return { [`lot=${encodeURIComponent(lot)}&depth=1&order=oldest`]: t("Lots with this name, oldest first") };
-  if (/^0x[0-9a-f]{64}$/.test(document))
+  if (/^0x[0-9a-f]{64}$/.test(document)) {
     return { [`document=${document}&order=oldest`]: t("All attestations for this file") };
-  if (!/^0x[0-9a-f]{40}$/.test(account))
+  }
+  if (!/^0x[0-9a-f]{40}$/.test(account)) {
     return { "kind=trace&depth=1": t("New lots"), "kind=notice": t("Public notices") };
+  }
   return {
     [`subject=${account}`]: t("Attestations about {account}, and lots handed to it", { account: accountText(account) }),
     [`writer=${account}`]: t("Attested by {account}", { account: accountText(account) }),
@@ -57,8 +59,10 @@ function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, s
 }
 
 function Overview({ site }: { readonly site: Site }) {
-  const [{ query, route }, { now }] = [useLocation(), useKnown()];
-  const [lot, own] = [useSignal(query.lot ?? ""), connectedAccount.value?.address.toLowerCase()];
+  const { query, route } = useLocation();
+  const { now } = useKnown();
+  const lot = useSignal(query.lot ?? "");
+  const own = connectedAccount.value?.address.toLowerCase();
   // Text from uncertified attesters is shown only if the user searches for it or opts in.
   const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
   const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });

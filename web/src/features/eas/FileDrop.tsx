@@ -9,7 +9,8 @@ export const dropped = signal<HashedFile | undefined>(undefined);
 
 /** Lets the user choose a file to check, or drop one anywhere on the page except on a form's file input. */
 export function FileDrop() {
-  const [problem, latest] = [useSignal<string | undefined>(undefined), useRef<File | undefined>(undefined)];
+  const problem = useSignal<string | undefined>(undefined);
+  const latest = useRef<File | undefined>(undefined);
   const field = useRef<HTMLLabelElement>(null);
   const take = (file: File | undefined): void => {
     if (file === undefined) return;

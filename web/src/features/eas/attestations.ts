@@ -36,7 +36,9 @@ const listAttestations = (site: Site, query: string) =>
 async function readerOf(site: Site): Promise<EasReader> {
   const { home, contracts } = site;
   return new EasReader({
-    ...{ eas: easOf(site), factory: contracts.QSCFactory, now: Number(await timeOf(home)) },
+    eas: easOf(site),
+    factory: contracts.QSCFactory,
+    now: Number(await timeOf(home)),
     call: (to, data) => simulate(home, { chainId: home.chainId, to, data }),
     list: (query) => listAttestations(site, query),
   });
@@ -110,8 +112,9 @@ export async function forkWarning(
 ): Promise<string | false> {
   const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
   const found = await listAttestations(site, `${place}&limit=1`).catch(() => undefined);
-  if (found === undefined)
+  if (found === undefined) {
     return t("The indexer is unavailable. If you have already added this step, adding it again creates a fork.");
+  }
   return (
     found.rows.length > 0 &&
     t("You have already added this step for this lot. Adding another creates a permanent fork.")
@@ -124,11 +127,15 @@ export async function forkWarning(
  * @throws UserFacingError if the content is invalid or a transaction fails.
  */
 export async function writeAttestation(user: ConnectedAccount, draft: Draft): Promise<string> {
-  const [{ site }, { label, effect, warning, subject }] = [user, draft];
-  const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
-  const [fault, reader] = [format.faultOf(content), await readerOf(site)];
-  if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
+  const { site } = user;
+  const { label, effect, warning, subject } = draft;
+  const content = { ...draft.content, subject: subject?.address };
+  const { chainId } = site.home;
+  const fault = format.faultOf(content);
+  const reader = await readerOf(site);
+  if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now) {
     throw new UserFacingError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a future date, or leave it empty."));
+  }
   await reader.register(content.kind, (call) => {
     const terms = {
       effect: t(

@@ -65,10 +65,15 @@ function Choice({ user }: AccountProps) {
 
 /** The form for adding a step to a supply chain trace: either a lot's first step, or the step after `previous`. */
 export function StepForm({ user, previous }: AccountProps & { readonly previous?: EasAttestation }) {
-  const [name, words, next] = [useSignal(previous?.lot ?? ""), useSignal(""), useSignal("")];
-  const [file, write, label] = [useFile(), useWriting(), t("Add step")];
+  const name = useSignal(previous?.lot ?? "");
+  const words = useSignal("");
+  const next = useSignal("");
+  const file = useFile();
+  const write = useWriting();
+  const label = t("Add step");
   const action = async (): Promise<void> => {
-    const [lot, text] = [tidyText(name.value), tidyText(words.value)];
+    const lot = tidyText(name.value);
+    const text = tidyText(words.value);
     const subject = next.value.trim() === "" ? undefined : await resolveAccount(user.site, next.value);
     const content = { kind: "trace", lot, text, refersTo: previous?.uid, document: await documentOf(file) } as const;
     const effect = subject
@@ -95,7 +100,11 @@ export function StepForm({ user, previous }: AccountProps & { readonly previous?
 }
 
 function NoticeForm({ user }: AccountProps) {
-  const [title, day, file, write, label] = [useSignal(""), useSignal(""), useFile(), useWriting(), t("Publish notice")];
+  const title = useSignal("");
+  const day = useSignal("");
+  const file = useFile();
+  const write = useWriting();
+  const label = t("Publish notice");
   const action = async (): Promise<void> => {
     const text = tidyText(title.value);
     const content = {
@@ -122,12 +131,17 @@ async function saltedCopy(file: HashedFile): Promise<HashedFile> {
 }
 
 function PersonalForm({ user, kind }: AccountProps & { readonly kind: AttestationKind }) {
-  const [about, day, file, write] = [useSignal(""), useSignal(""), useFile(), useWriting()];
+  const about = useSignal("");
+  const day = useSignal("");
+  const file = useFile();
+  const write = useWriting();
   const action = async (): Promise<void> => {
     const subject = await resolveAccount(user.site, about.value);
     const copy = file.value && (await saltedCopy(await hashFile(file.value)));
     await write(user, {
-      ...{ label: KINDS[kind], subject, content: { kind, document: copy?.hash, expires: secondsOf(day, "23:59:59") } },
+      label: KINDS[kind],
+      subject,
+      content: { kind, document: copy?.hash, expires: secondsOf(day, "23:59:59") },
       effect: t(
         "Saves {name} to this device and publishes its hash. Send that copy to the account below, because no other file will match the attestation.",
         { name: copy?.name },
@@ -155,17 +169,20 @@ export function PersonalActions({
   user,
   found: { attestation, consents, isWithheld, marks },
 }: AccountProps & { readonly found: AttestationDetails }) {
-  const [day, write, label] = [useSignal(""), useWriting(), t("Give consent")];
+  const day = useSignal("");
+  const write = useWriting();
+  const label = t("Give consent");
   const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) =>
     isSameAddress(each, user.address),
   );
   const consent = async (): Promise<void> => {
     const { uid, document } = attestation;
-    if (dropped.value?.hash !== document)
+    if (dropped.value?.hash !== document) {
       throw new UserFacingError(
         "FILE_NOT_CHECKED",
         t("Check and read the attested file first. You can get it from the attester."),
       );
+    }
     const effect = t(
       "Shows publicly that you accept this attestation. Only people who have its file can read the content.",
     );

@@ -45,7 +45,8 @@ export const inExplorer =
 
 function Explorer({ children }: { readonly children: ComponentChildren }) {
   const { url } = useLocation();
-  const [chains, tokens] = [useApi<IndexedChain[]>("/chains"), useApi<Supply[]>("/tokens")];
+  const chains = useApi<IndexedChain[]>("/chains");
+  const tokens = useApi<Supply[]>("/tokens");
   return (
     <div class="explorer">
       <Search />

@@ -15,8 +15,9 @@ interface NotPostedProps {
 /** Shows the sequencer's unverified data for an object that the indexer does not have yet. */
 export function NotPosted({ what, path }: NotPostedProps) {
   const { value, failure } = useCachedQuery(path, () => ask<object>(server, path));
-  if (value === undefined)
+  if (value === undefined) {
     return failure === undefined ? <p class="muted loading">{t("Loading…")}</p> : <NotKnown what={what} />;
+  }
   return (
     <>
       <Title text={t("Not posted yet")} />

@@ -45,7 +45,9 @@ function Suggestions({ text }: { readonly text: string }) {
 /** The explorer's search field. Pressing `/` focuses it, and the arrow keys move through its suggestions. */
 export function Search() {
   const { route, url } = useLocation();
-  const [field, typed, timer] = [useRef<HTMLInputElement>(null), useSignal(""), useRef(0)];
+  const field = useRef<HTMLInputElement>(null);
+  const typed = useSignal("");
+  const timer = useRef(0);
   const suggest = (text: string, ms = 0): void => {
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => (typed.value = text), ms);

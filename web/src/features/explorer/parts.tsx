@@ -58,10 +58,27 @@ export function At({ place: { time, block, transaction } }: { readonly place: Pl
 
 /** Labels for the status values that the indexer's API returns. */
 const STATES: Readonly<Record<string, string>> = untranslated({
-  ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not included" },
-  ...{ posted: "posted", certified: "certified", final: "final", invalid: "invalid", dropped: "dropped" },
-  ...{ balanced: "balanced", unbalanced: "unbalanced", unknown: "unknown", active: "active", slashed: "slashed" },
-  ...{ halted: "halted", late: "delayed", low: "low", notice: "notice", jailed: "jailed" },
+  open: "open",
+  closed: "closed",
+  paused: "paused",
+  paid: "paid",
+  signed: "signed",
+  absent: "not included",
+  posted: "posted",
+  certified: "certified",
+  final: "final",
+  invalid: "invalid",
+  dropped: "dropped",
+  balanced: "balanced",
+  unbalanced: "unbalanced",
+  unknown: "unknown",
+  active: "active",
+  slashed: "slashed",
+  halted: "halted",
+  late: "delayed",
+  low: "low",
+  notice: "notice",
+  jailed: "jailed",
 });
 
 export const Status = ({ word, text = t(STATES[word] ?? word) }: { readonly word: string; readonly text?: string }) => (
@@ -135,8 +152,9 @@ interface ReadProps<Value> {
 export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
   const query = useApi<Value>(path, everyMs);
   const { value, failure } = query;
-  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST"))
+  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST")) {
     return <>{otherwise ?? <NotKnown what={what} />}</>;
+  }
   if (value === undefined && failure === undefined) return <p class="muted loading">{t("Loading…")}</p>;
   return (
     <>

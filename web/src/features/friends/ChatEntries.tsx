@@ -19,7 +19,8 @@ function entries(): readonly InboxEntry[] {
   const requestIds = new Set(chat.requests.map(({ id }) => id));
   const messages = unread.value.filter(({ id }) => !requestIds.has(id));
   const conversations = [...new Set(messages.map(({ conversation }) => conversation))].map((key) => {
-    const [account, team] = [chat.accounts.get(key), chat.lists.teams.find(({ id }) => id === key)];
+    const account = chat.accounts.get(key);
+    const team = chat.lists.teams.find(({ id }) => id === key);
     const count = messages.filter(({ conversation }) => conversation === key).length;
     const title = plural(count, "{count} new message", "{count} new messages");
     return { key, title, detail: team?.name ?? accountText(account ?? key), href: `/friends/${account ?? key}` };

@@ -29,7 +29,8 @@ const chatExtensions = () => deployedApps().flatMap(({ chat }) => chat ?? []);
  * @param id A friend's address, a team ID, or the chat key of a friend who has no profile.
  */
 export function ConversationPage({ id }: { readonly id: string }) {
-  const [chat, isAccount] = [currentChat(), /^0x[0-9a-f]{40}$/i.test(id)];
+  const chat = currentChat();
+  const isAccount = /^0x[0-9a-f]{40}$/i.test(id);
   if (!isAccount && !/^[0-9a-f]{64}(-[0-9a-f]{8})?$/.test(id)) return <NoSuchPage />;
   const team = chat?.teamOf(id);
   // Use the last match, because a friend who changed chat keys is listed again under the new key.
@@ -63,7 +64,9 @@ interface ConversationProps extends ChatProps {
 }
 
 function Conversation(props: ConversationProps) {
-  const [{ chat, conversation, team }, { route }, missed] = [props, useLocation(), useSignal(0)];
+  const { chat, conversation, team } = props;
+  const { route } = useLocation();
+  const missed = useSignal(0);
   const messages = currentChat()?.shown.filter((message) => message.conversation === conversation) ?? [];
   useEffect(() => {
     const mark = (): void => void (document.hidden || markRead(messages));

@@ -10,7 +10,8 @@ import { explained } from "./errorMessages";
  * them is pressed.
  */
 export function FriendButtons({ owner }: { readonly owner: string }) {
-  const [{ route }, href] = [useLocation(), `/friends/${owner}`];
+  const { route } = useLocation();
+  const href = `/friends/${owner}`;
   const add = async (): Promise<void> => {
     await (await (await import("./turnOn")).requireChat()).befriend(owner);
     route(href);

@@ -58,10 +58,12 @@ function Requests() {
 function Add({ chat }: ChatProps) {
   const typed = useSignal("");
   const add = async (): Promise<void> => {
-    const [site, { resolveAccount }] = [currentSite.value, await import("../../chain/receiver")];
+    const site = currentSite.value;
+    const { resolveAccount } = await import("../../chain/receiver");
     const text = typed.value.trim();
-    if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text))
+    if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text)) {
       throw new UserFacingError("NO_SITE", t("This site only offers games."));
+    }
     await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
   };
   return (
@@ -144,7 +146,8 @@ function Blocked() {
 function Export() {
   const nsec = useSignal<string | undefined>(undefined);
   const show = async (): Promise<void> => {
-    const [{ nsecOf }, secret] = [await import("./nsec"), await secrets.get(chatName(remembered.value?.address ?? ""))];
+    const { nsecOf } = await import("./nsec");
+    const secret = await secrets.get(chatName(remembered.value?.address ?? ""));
     nsec.value = secret && nsecOf(secret);
   };
   return (

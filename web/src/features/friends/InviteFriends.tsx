@@ -9,7 +9,8 @@ import { currentChat } from "./session";
  * players.
  */
 export function InviteFriends({ link }: { readonly link: string }) {
-  const [chat, invited] = [currentChat(), useSignal<readonly string[]>([])];
+  const chat = currentChat();
+  const invited = useSignal<readonly string[]>([]);
   if (chat === undefined) return null;
   const invite = (conversation: string) => {
     const send = async () =>

@@ -22,8 +22,12 @@ export interface TableProps {
 /** How long the latest chat message stays visible above the table. */
 const LINE_MS = 6_000;
 const MESSAGES: Readonly<Record<Phrase, string>> = {
-  ...{ hello: t("Hello!"), luck: t("Good luck!"), nice: t("Nice move!") },
-  ...{ oops: t("Oops!"), thanks: t("Thanks!"), goodGame: t("Good game!") },
+  hello: t("Hello!"),
+  luck: t("Good luck!"),
+  nice: t("Nice move!"),
+  oops: t("Oops!"),
+  thanks: t("Thanks!"),
+  goodGame: t("Good game!"),
 };
 
 const ignore = (): undefined => undefined;
@@ -48,7 +52,8 @@ function Done({ done }: { done(): void }) {
 export function TableChat({ table, owners }: TableProps) {
   const own = remembered.value?.address.toLowerCase() ?? "";
   const others = owners.filter((owner) => owner !== own);
-  const [chat, revision] = [currentChat(), useMemo(() => signal(0), [])];
+  const chat = currentChat();
+  const revision = useMemo(() => signal(0), []);
   const talk = useMemo(
     () => chat && new TableTalk(chat, table, { own, others }, () => revision.value++),
     [chat, `${others}`],
@@ -61,7 +66,8 @@ export function TableChat({ table, owners }: TableProps) {
     talk.greet().catch(ignore);
     return () => void lineTakers.delete(take);
   }, [talk, isReady]);
-  const [last, faded] = [revision.value >= 0 ? talk?.lines.at(-1) : undefined, useSignal<Line | undefined>(undefined)];
+  const last = revision.value >= 0 ? talk?.lines.at(-1) : undefined;
+  const faded = useSignal<Line | undefined>(undefined);
   useEffect(() => {
     const timer = setTimeout(() => (faded.value = last), LINE_MS);
     return () => clearTimeout(timer);

@@ -24,7 +24,8 @@ export interface ChatProps {
  * not lost.
  */
 export function WithChat({ children }: { readonly children: (chat: Chat) => ComponentChildren }) {
-  const [chat, loaded] = [currentChat(), useRef<Chat | undefined>(undefined)];
+  const chat = currentChat();
+  const loaded = useRef<Chat | undefined>(undefined);
   if (readyNetwork() === undefined) return <Starting />;
   if (chatNote() === null || chat?.state === "unbound") return <TurnOn />;
   if (chat?.state === "ready") loaded.current = chat;
@@ -76,7 +77,8 @@ interface WriteProps {
 
 /** Input field for a chat message. The text is preserved if sending fails. */
 export function Write({ max, send }: WriteProps) {
-  const [typed, { isBusy, problem, run }] = [useSignal(""), useAction()];
+  const typed = useSignal("");
+  const { isBusy, problem, run } = useAction();
   const submit = (event: Event): void => {
     event.preventDefault();
     const text = typed.value;

@@ -41,7 +41,8 @@ function readSoFar(): Read {
  * replied to it, for example on another device.
  */
 export const unread = computed((): readonly Message[] => {
-  const [chat, { seen = 0, upTo = {} }] = [currentChat(), readSoFar()];
+  const chat = currentChat();
+  const { seen = 0, upTo = {} } = readSoFar();
   if (chat === undefined) return [];
   const { shown, requests, key } = chat;
   const responded = new Map(shown.filter(({ from }) => from === key).map((own) => [own.conversation, own.number]));
@@ -52,7 +53,9 @@ export const unread = computed((): readonly Message[] => {
 
 /** Marks messages as read, and stores the read markers in this browser. */
 export function markRead(messages: readonly Message[]): void {
-  const [chat, address, before] = [currentChat(), remembered.value?.address, readSoFar()];
+  const chat = currentChat();
+  const address = remembered.value?.address;
+  const before = readSoFar();
   if (chat?.state !== "ready" || address === undefined || chatNote() === null) return;
   const left = unread.value.filter(({ id }) => !messages.some((message) => message.id === id));
   if (left.length === unread.value.length && before.seen !== undefined) return;
@@ -70,21 +73,20 @@ const identity = computed(
 effect(() => {
   if (!identity.value) return undefined;
   const [account = ""] = identity.value.split(" ");
-  let [isEnded, end] = [false, (): void => undefined];
+  let isEnded = false;
+  let end = (): void => undefined;
   void secrets.get(chatName(account)).then((secret) => {
     if (isEnded) return;
     if (secret === undefined) return keepChatNote(account, null);
     const { chainId, rollup } = requireNetwork();
     const chat: Chat = new Chat({
-      ...{
-        origin: server.origin,
-        server,
-        chainId,
-        rollup,
-        account,
-        secret: hexToBytes(secret),
-        seen: readSoFar().seen,
-      },
+      origin: server.origin,
+      server,
+      chainId,
+      rollup,
+      account,
+      secret: hexToBytes(secret),
+      seen: readSoFar().seen,
       onChange: () => void (isEnded || (current.value = { chat })),
       onLine: (from, text) => lineTakers.forEach((take) => take(from, text)),
     });

@@ -17,7 +17,8 @@ export const editTeam = (chat: Chat, team?: Team): Promise<void> =>
 
 function TeamForm({ chat, team, done }: ChatProps & { readonly team: Team | undefined; done(): void }) {
   const present = team?.members.filter((key) => key !== chat.key) ?? [];
-  const [name, chosen] = [useSignal(team?.name ?? ""), useSignal<readonly string[]>(present)];
+  const name = useSignal(team?.name ?? "");
+  const chosen = useSignal<readonly string[]>(present);
   const toggle = (key: string): void => {
     chosen.value = chosen.value.includes(key) ? chosen.value.filter((each) => each !== key) : [...chosen.value, key];
   };

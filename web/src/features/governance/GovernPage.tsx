@@ -38,7 +38,8 @@ async function readLists(site: Site, query: string) {
 }
 
 function Overview({ site }: SiteProps) {
-  const [user, query] = [connectedAccount.value, usePageQuery()];
+  const user = connectedAccount.value;
+  const query = usePageQuery();
   const isRunning = ({ state }: { state: string }): boolean => ["pending", "active"].includes(state);
   const lists = useGoverned(
     site,
@@ -89,7 +90,8 @@ function Overview({ site }: SiteProps) {
 
 function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
   const { site, address } = user;
-  const [governance, typed] = [governanceOf(site), useTypedAccount(site, address)];
+  const governance = governanceOf(site);
+  const typed = useTypedAccount(site, address);
   const read = () => Promise.all([weightOf(site, address), governance.votingDelegateOf(address)]);
   const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
   const label = t("Delegate votes");

@@ -19,7 +19,8 @@ const All = ({ site }: SiteProps) =>
 export const ParametersPage = () => <GovernFrame title={t("Governance")} Content={All} />;
 
 function Card({ site, parameter }: Props) {
-  const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
+  const { contract, fragment, name: action } = actionNamed(parameter.action) as Action;
+  const isOpen = useSignal(false);
   const read = () =>
     Promise.all([
       parameter.read(site),
@@ -58,10 +59,8 @@ function Card({ site, parameter }: Props) {
 }
 
 function History({ site, parameter }: Props) {
-  const [action, path] = [
-    actionNamed(parameter.action) as Action,
-    `/api/events?${nameFilter(parameter.event)}&limit=100`,
-  ];
+  const action = actionNamed(parameter.action) as Action;
+  const path = `/api/events?${nameFilter(parameter.event)}&limit=100`;
   const query = useCachedQuery(path, () => ask<Page<IndexedEvent>>(site.server, path), {
     topics: [site.contracts[action.contract]],
   });

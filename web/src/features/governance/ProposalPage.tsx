@@ -63,7 +63,8 @@ function nextChange({ state, snapshot, deadline, eta, now }: Proposal): bigint |
 }
 
 function meaningOf(proposal: Proposal): string {
-  const [{ state, now, eta, rules }, time] = [proposal, momentText(nextChange(proposal) ?? 0)];
+  const { state, now, eta, rules } = proposal;
+  const time = momentText(nextChange(proposal) ?? 0);
   const meanings: Readonly<Record<ProposalState, string>> = {
     pending: t("Voting starts on {time}. Your voting power is the COS you have staked or delegated at that time.", {
       time,
@@ -103,8 +104,9 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
         : undefined;
     },
   );
-  if (query.failure === "UNKNOWN")
+  if (query.failure === "UNKNOWN") {
     return <Empty text={t("Proposal not found. A new proposal appears here automatically.")} />;
+  }
   if (query.value === undefined) return <Pending of={query} />;
   const { proposal, weight, steps } = query.value;
   const { state, content, proposer } = proposal;

@@ -45,16 +45,20 @@ async function withCall(
   if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large or has the wrong length."));
-  if (!(await governanceOf(site).canCall(call)))
+  if (!(await governanceOf(site).canCall(call))) {
     throw new UserFacingError("NOT_GOVERNED", t("The multisig still controls this, so a proposal cannot change it."));
-  if (calls.some(({ to, data }) => to + data === call.to + call.data))
+  }
+  if (calls.some(({ to, data }) => to + data === call.to + call.data)) {
     throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this action."));
+  }
   return [...calls, call];
 }
 
 function Composer({ site }: SiteProps) {
   const { query, route } = useLocation();
-  const [draft, title, reasons] = [useSignal<readonly ProposalCall[]>([]), useSignal(""), useSignal("")];
+  const draft = useSignal<readonly ProposalCall[]>([]);
+  const title = useSignal("");
+  const reasons = useSignal("");
   const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? GRANT);
   const action = actionNamed(chosen.value) as Action;
   const fields = useMemo(
@@ -74,13 +78,14 @@ function Composer({ site }: SiteProps) {
   };
   const send = async (): Promise<void> => {
     const text = `${title.value.trim()}\n${reasons.value.trim()}`;
-    if (title.value.trim() === "" || text.length > MAX_CHARACTERS)
+    if (title.value.trim() === "" || text.length > MAX_CHARACTERS) {
       throw new UserFacingError(
         "BAD_TEXT",
         t("Enter a title. The title and description can have up to {most} characters together.", {
           most: MAX_CHARACTERS,
         }),
       );
+    }
     // Append the date, so that resubmitting a defeated proposal produces a different proposal ID.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
     route(pathOf(await propose(await requireAccount(), draft.value, `${text.trim()}\n${day}`)));

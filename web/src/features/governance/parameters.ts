@@ -47,7 +47,9 @@ const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: p
 /** The protocol parameters that a governance proposal can change. */
 export const PARAMETERS: readonly Parameter[] = [
   {
-    ...{ title: t("Marketplace fee"), action: "Marketplace.setFee", event: "FeeSet" },
+    title: t("Marketplace fee"),
+    action: "Marketplace.setFee",
+    event: "FeeSet",
     async read(site) {
       const market = site.contract("Marketplace", MARKETPLACE);
       const [fee, max] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
@@ -55,7 +57,9 @@ export const PARAMETERS: readonly Parameter[] = [
     },
   },
   {
-    ...{ title: t("Game revenue split"), action: "GameRegistry.setShares", event: "SharesSet" },
+    title: t("Game revenue split"),
+    action: "GameRegistry.setShares",
+    event: "SharesSet",
     async read(site) {
       const shares = await site.contract("GameRegistry", GAME_REGISTRY).read("currentShares");
       const setting = {
@@ -70,14 +74,18 @@ export const PARAMETERS: readonly Parameter[] = [
     },
   },
   {
-    ...{ title: t("Node stakes’ share"), action: "RevenueSplitter.setNodeShare", event: "NodeShareSet" },
+    title: t("Node stakes’ share"),
+    action: "RevenueSplitter.setNodeShare",
+    event: "NodeShareSet",
     async read(site) {
       const share = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("nodeShareBps", [LATER_EPOCH]);
       return { bounds: between(0n, 10_000n), settings: one(t("Of the stakers’ revenue"), share) };
     },
   },
   {
-    ...{ title: t("Revenue tokens"), action: "RevenueSplitter.setTokenAllowed", event: "TokenAllowed" },
+    title: t("Revenue tokens"),
+    action: "RevenueSplitter.setTokenAllowed",
+    event: "TokenAllowed",
     read: async (site) => ({
       bounds: t("Any token can be accepted. Revenue that was already credited is not affected."),
       settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
@@ -87,7 +95,9 @@ export const PARAMETERS: readonly Parameter[] = [
     }),
   },
   {
-    ...{ title: t("Issuance to validators"), action: "ReleaseSchedule.setPhase", event: "PhaseSet" },
+    title: t("Issuance to validators"),
+    action: "ReleaseSchedule.setPhase",
+    event: "PhaseSet",
     async read(site) {
       const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
       const [budget, now] = await Promise.all([site.constant(schedule, "BUDGET"), timeOf(site.home)]);

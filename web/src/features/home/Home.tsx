@@ -36,7 +36,8 @@ function useActivity(): Activity | undefined {
 const normalized = ({ players, games }: Activity): Activity => ({
   players: Number(players),
   games: games.map(({ gameId, players: count, table: { name, owners, isRunning } }) => ({
-    ...{ gameId, players: Number(count) },
+    gameId,
+    players: Number(count),
     table: { name: String(name), owners: owners.map(String), isRunning },
   })),
 });
@@ -44,7 +45,9 @@ const normalized = ({ players, games }: Activity): Activity => ({
 /** The first page, with a button that starts a game, the list of games, and what is happening on the site. */
 export function Home() {
   useEffect(() => void (document.title = "COS GameNet"), []);
-  const [query, activity, waiting] = [useGames(), useActivity(), useWaiting()];
+  const query = useGames();
+  const activity = useActivity();
+  const waiting = useWaiting();
   const games = query.value ?? [];
   const withQuests = games.find(({ id, manifest }) => id !== 0 && manifest.items.length > 0);
   const tiles = (isExample: boolean) =>

@@ -22,7 +22,8 @@ interface GameProps {
 
 /** Starts today's challenge of a single-player game, and shows the player's streak. */
 export function DailyCard({ game }: GameProps) {
-  const [{ name, line }, count] = [localize(game.manifest), useLeaderboard(game.id).value?.streak];
+  const { name, line } = localize(game.manifest);
+  const count = useLeaderboard(game.id).value?.streak;
   return (
     <Card
       href={`/play/${game.path}?run`}

@@ -36,7 +36,8 @@ function useUnsolicited(account: string) {
 
 function Inbox({ user }: AccountProps) {
   const [due, tables = []] = [dueEntries(), useStanding().value?.tables];
-  const [claims, unsolicited] = [useClaims({ user }), useUnsolicited(user.address.toLowerCase())];
+  const claims = useClaims({ user });
+  const unsolicited = useUnsolicited(user.address.toLowerCase());
   const queries = [...claims.queries, unsolicited];
   const failed = new Map(queries.filter(({ failure }) => failure).map((query) => [query.name, query]));
   const isLoading = queries.some(({ value, failure }) => (value ?? failure) === undefined);

@@ -36,7 +36,10 @@ async function openInvitations(account: string): Promise<readonly Invitation[]> 
 }
 
 const entryOf = ({ id }: Invitation, title: string, detail: string): InboxEntry => ({
-  ...{ key: id, href: invitationPath(id), title, detail },
+  key: id,
+  href: invitationPath(id),
+  title,
+  detail,
 });
 
 /** Invitations whose players have all accepted are counted. Those with free seats are only listed. */

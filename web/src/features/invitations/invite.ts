@@ -41,7 +41,8 @@ export async function confirmInvitation(
 
 /** Creates an invitation from the user, and returns the path of its page. */
 export async function invite(given: TableSettings, item = 0n): Promise<string> {
-  const [settings, nonce] = [settingsOf(given), crypto.randomUUID()];
+  const settings = settingsOf(given);
+  const nonce = crypto.randomUUID();
   const { id } = await confirmInvitation({ type: "create", settings, nonce, language: language() }, settings, item);
   return invitationPath(id);
 }

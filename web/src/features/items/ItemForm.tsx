@@ -20,7 +20,8 @@ type ItemProps = AccountProps & { readonly route: ItemRoute };
 
 /** Form for bridging game items to another chain. */
 export function ItemForm({ user, route }: ItemProps) {
-  const [{ site, address }, { from, to }] = [user, route];
+  const { site, address } = user;
+  const { from, to } = route;
   const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
   const query = useCachedQuery(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
   const [found, fee = 0n] = query.value ?? [];
@@ -54,13 +55,15 @@ function Choice({
   fee,
 }: ItemProps & { readonly items: readonly ItemBalance[]; readonly fee: bigint }) {
   const go = useLocation().route;
-  const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
+  const chosen = useSignal(items[0]?.id ?? "");
+  const typed = useSignal("1");
   const receiver = useTypedAccount(user.site, user.address);
   // If the selected item is no longer held, do not select another one automatically.
   const item = items.find(({ id }) => id === chosen.value);
   const action = async (): Promise<void> => {
     if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
-    const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
+    const amount = parseAmount(typed.value, item);
+    const account = await receiver.resolve();
     requireBalance(item.free, amount, item, route.from.name);
     await bridgeItem(payingTo(user, account), {
       ...route,

@@ -50,9 +50,12 @@ async function checkItemBridgeTransfer(
   sender: string,
   { from, to, receiver, id, amount }: ItemBridgeTransfer,
 ): Promise<void> {
-  const [source, target, { name }] = [endOn(from), endOn(to), to];
-  if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
+  const source = endOn(from);
+  const target = endOn(to);
+  const { name } = to;
+  if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address)) {
     throw new UserFacingError("ItemChainNotLinked", t("The item bridge to {name} is not open.", { name }));
+  }
   const [{ capacity }, { available }, { minGas }] = await Promise.all([
     source.read("inboundLimit", [to.chainId, id]),
     target.read("inboundLimit", [from.chainId, id]),
@@ -60,7 +63,7 @@ async function checkItemBridgeTransfer(
     requireOpenLane(from, to, receiver),
   ]);
   const max = capacity < available ? capacity : available;
-  if (amount > max)
+  if (amount > max) {
     throw new UserFacingError(
       "ItemLimitExceeded",
       plural(
@@ -69,6 +72,7 @@ async function checkItemBridgeTransfer(
         "You can bridge up to {count} items right now. The limit refills within a day.",
       ),
     );
+  }
   const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
   const gas = minGas > ITEM_GAS ? minGas : ITEM_GAS;
   await simulate(to, { ...target.call("receiveMessage", delivery), gas }, to.gateway).catch(async (error: unknown) => {
@@ -84,9 +88,11 @@ async function checkItemBridgeTransfer(
 
 /** Bridges game items to another chain, after checking that the target chain would accept them. */
 export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTransfer): Promise<void> {
-  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, transfer];
+  const { site, address } = user;
+  const { from, to, receiver, id, amount, fee } = transfer;
   await checkItemBridgeTransfer(address, transfer);
-  const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
+  const end = endOn(from);
+  const assets = site.contract("GameAssets", GAME_ASSETS);
   if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
     await transact(user, { label: t("Approve the bridge to transfer your items"), call });

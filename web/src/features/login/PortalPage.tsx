@@ -44,7 +44,9 @@ export const PortalPage = () => (
 function Checked() {
   const query = location.search.slice(1);
   const asked = new URLSearchParams(query);
-  const [id, redirect, key] = [asked.get("client_id") ?? "0", asked.get("redirect_uri") ?? "", asked.get("key")];
+  const id = asked.get("client_id") ?? "0";
+  const redirect = asked.get("redirect_uri") ?? "";
+  const key = asked.get("key");
   const result = useGame(id);
   const { value: game, failure } = result;
   if (game === undefined && failure !== "UNKNOWN") return <Pending of={result} />;
@@ -56,12 +58,15 @@ function Checked() {
     // A key needs the registered port, because another local server, such as an IPFS gateway, may serve anyone's pages.
     (key !== null && !registered.includes(redirect)) ||
     new URL(redirect).origin === location.origin
-  )
+  ) {
     return <Failure problem={t("This link redirects to a page that the game has not registered. Do not trust it.")} />;
-  const [origin, budget] = [recipientOf(redirect), asked.get("budget") ?? "0"];
-  if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget)))
+  }
+  const origin = recipientOf(redirect);
+  const budget = asked.get("budget") ?? "0";
+  if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget))) {
     return <Failure problem={t("This game’s login request is invalid. Contact its developer.")} />;
-  if (key !== null && !hasComeFrom(origin))
+  }
+  if (key !== null && !hasComeFrom(origin)) {
     return (
       <Failure
         problem={t("This link requests a key, but you did not come from {origin}. Start the login from there.", {
@@ -69,6 +74,7 @@ function Checked() {
         })}
       />
     );
+  }
   return (
     <Question
       key={query}
@@ -131,11 +137,9 @@ function Question({ request }: { readonly request: Request }) {
 }
 
 function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
-  const [user, typed, isFull] = [
-    connectedAccount.value,
-    useSignal(exactAmount(asked, nativeToken())),
-    useSignal(false),
-  ];
+  const user = connectedAccount.value;
+  const typed = useSignal(exactAmount(asked, nativeToken()));
+  const isFull = useSignal(false);
   const logIn = async (): Promise<void> => {
     if (user === undefined) return void (await requireAccount());
     const { site, review } = user;
@@ -143,7 +147,8 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({
-        ...{ title: t("Allow {name} to wager your funds", { name: localize(game.manifest).name }), to: origin },
+        title: t("Allow {name} to wager your funds", { name: localize(game.manifest).name }),
+        to: origin,
         leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
         when: t("Until {time}.", { time: momentText(expiry) }),
         warning: t("The game can wager and lose your funds up to this spending limit. It cannot access the rest."),

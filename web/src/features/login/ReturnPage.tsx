@@ -15,9 +15,12 @@ const LOGINS_PATH = "/account/logins";
  * started.
  */
 export function ReturnPage() {
-  const [{ problem, run }, { route }, again] = [useAction(), useLocation(), useSignal(LOGINS_PATH)];
+  const { problem, run } = useAction();
+  const { route } = useLocation();
+  const again = useSignal(LOGINS_PATH);
   const finish = async (): Promise<void> => {
-    const [visit, response] = [takeVisit(), (location.hash || location.search).slice(1)];
+    const visit = takeVisit();
+    const response = (location.hash || location.search).slice(1);
     history.replaceState(null, "", RETURN_PATH);
     if (visit === null) return rethrow({ code: "PROVIDER_REJECTED" });
     const given = { provider: visit.provider, flow: visit.flow, response };

@@ -45,7 +45,8 @@ export async function prove(
   user: ConnectedAccount,
   query?: string,
 ): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
-  const [{ address, site }, account] = [user, remembered.value as Remembered];
+  const { address, site } = user;
+  const account = remembered.value as Remembered;
   const secret = account.wallet === undefined ? await ownWords(account).unlock() : undefined;
   const { nonce, issuedAt } = await askIdentity<Greeting>("challenge", {});
   const fields = { address, nonce, issuedAt };

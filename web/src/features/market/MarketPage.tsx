@@ -49,7 +49,8 @@ function OneGame({ path }: { readonly path: string }) {
 }
 
 function Market({ games }: { readonly games: readonly HostedGame[] }) {
-  const [catalogue, user] = [games.flatMap(catalogueOf), connectedAccount.value];
+  const catalogue = games.flatMap(catalogueOf);
+  const user = connectedAccount.value;
   if (catalogue.length === 0) return <Empty text={t("No items for sale yet.")} />;
   return (
     <>
@@ -80,15 +81,14 @@ function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) 
   const { value, failure } = useCachedQuery(`offers ${id}`, () =>
     offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
   );
-  const [own, orders] = [
-    useItems().value?.map(({ index }) => index),
-    useApi<IndexedOrder[]>(`/items/${id}/orders`).value,
-  ];
+  const own = useItems().value?.map(({ index }) => index);
+  const orders = useApi<IndexedOrder[]>(`/items/${id}/orders`).value;
   const offered = value?.find(({ index }) => !own?.includes(index));
   const signed = orders?.find(
     (each) => sells(each, catalogueItem) && !isSameAddress(connectedAccount.value?.address, each.order.maker),
   );
-  const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().onchain?.chains[0]?.name ?? ""];
+  const price = BigInt(signed?.order.unitPrice ?? 0);
+  const chain = requireNetwork().onchain?.chains[0]?.name ?? "";
   if (value === undefined && signed === undefined) return failure ? <p>{t("Price unavailable")}</p> : <Skeleton />;
   if (offered === undefined && signed === undefined) return <p>{t("No listings")}</p>;
   const buttons = [

@@ -39,12 +39,14 @@ export async function list(
   { id, name }: Pick<CatalogueItem, "id" | "name">,
   unitPrice: bigint,
 ): Promise<void> {
-  const [{ site, address: maker, review }, market] = [user, marketOf(user)];
-  if (await isContract(site.home, maker))
+  const { site, address: maker, review } = user;
+  const market = marketOf(user);
+  if (await isContract(site.home, maker)) {
     throw new UserFacingError(
       "NO_KEY",
       t("Smart contract accounts, such as a Safe, cannot create listings on this site."),
     );
+  }
   const now = await after(site.server, 0);
   const expiry = now + BigInt(OFFER_SECONDS);
   const order = await market.createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry }, now).catch(
@@ -53,15 +55,19 @@ export async function list(
     }),
   );
   const [approval, { proceeds }] = await Promise.all([market.fund(order), market.proceeds(order)]);
-  if (approval !== undefined)
+  if (approval !== undefined) {
     await transact(user, {
       label: t("Approve the marketplace to transfer your items"),
       call: callOn(site.home, approval),
     });
-  const [fee, nativeToken] = [unitPrice - proceeds, nativeTokenOf(site.home)];
+  }
+  const fee = unitPrice - proceeds;
+  const nativeToken = nativeTokenOf(site.home);
   await review({
     title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, nativeToken) }),
-    ...{ leaves: `1 × ${name}`, arrives: exactText(proceeds, nativeToken), fee: exactText(fee, nativeToken) },
+    leaves: `1 × ${name}`,
+    arrives: exactText(proceeds, nativeToken),
+    fee: exactText(fee, nativeToken),
     when: t("When it sells. The listing expires on {time}. Withdraw the proceeds from the Wallet page.", {
       time: momentText(expiry),
     }),

@@ -54,10 +54,12 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
  * is paid.
  */
 export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
-  const [{ site, address, review }, { price }] = [user, item.offer];
+  const { site, address, review } = user;
+  const { price } = item.offer;
   const [richest] = balancesIn(await accountsOf(site, address), 0);
   if ((richest?.amount ?? -1n) < price) await tryGift(site.server, site.network, address);
-  const [label, nativeToken] = [t("Buy {name}", { name }), { ...nativeTokenOf(site.home), asset: 0 }];
+  const label = t("Buy {name}", { name });
+  const nativeToken = { ...nativeTokenOf(site.home), asset: 0 };
   const balance = await requireL2Funds(user, nativeToken, price, t("buy"));
   await review({
     title: label,
@@ -67,8 +69,9 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
     fee: t("None"),
   });
   const now = await sequencerOf(site).leaf(item.index);
-  if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
+  if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n) {
     throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
+  }
   await sendOnLayer2(user, { label, account: balance.account }, async (client) => {
     const into = (await client.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
     return client.buyItem(
@@ -85,12 +88,11 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
  * the existing offer.
  */
 export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
-  const [{ site, review }, { account }] = [user, item];
-  const [market, until, nativeToken] = [
-    await marketOf(sequencerOf(site), item.id),
-    await after(site.server, OFFER_SECONDS),
-    nativeTokenOf(site.home),
-  ];
+  const { site, review } = user;
+  const { account } = item;
+  const market = await marketOf(sequencerOf(site), item.id);
+  const until = await after(site.server, OFFER_SECONDS);
+  const nativeToken = nativeTokenOf(site.home);
   if (market === undefined) throw new ServerError("NO_MARKET");
   if (price > 0n) {
     const left = [market.royaltyBps, market.feeBps].reduce(

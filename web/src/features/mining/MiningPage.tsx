@@ -33,11 +33,14 @@ function Campaigns({ user }: AccountProps) {
 }
 
 function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) {
-  const [{ site, address }, { token, campaign, account }, typed] = [user, mining, useSignal("")];
+  const { site, address } = user;
+  const { token, campaign, account } = mining;
+  const typed = useSignal("");
   const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
     topics: [address],
   });
-  const [{ symbol }, tokens] = [token, (amount: bigint): string => amountText(amount, token)];
+  const { symbol } = token;
+  const tokens = (amount: bigint): string => amountText(amount, token);
   const time = momentText((campaign.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
   return (
     <Section title={symbol}>

@@ -19,7 +19,8 @@ import { DamagedLink, WashNote, useQueryText } from "./parts";
  * @param id The shop's address.
  */
 export function PayPage({ id }: { readonly id: string }) {
-  const [site, query] = [currentSite.value, useQueryText()];
+  const site = currentSite.value;
+  const query = useQueryText();
   const bill = site && parseBill(site, id, query);
   return (
     <SiteFrame title={t("Pay a shop")}>
@@ -62,7 +63,8 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
 }
 
 function Payment({ site, offered }: { readonly site: Site; readonly offered: Checkout }) {
-  const [typed, mines] = [useSignal(""), useSignal(offered.mining !== undefined)];
+  const typed = useSignal("");
+  const mines = useSignal(offered.mining !== undefined);
   const checkout = mines.value ? offered : { ...offered, mining: undefined };
   const { amount: asked, paid, commissionBps } = checkout;
   const due = (): bigint => (asked === undefined ? parsePayment(site, typed.value) : asked - paid);

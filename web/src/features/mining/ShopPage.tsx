@@ -31,8 +31,11 @@ const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.net
 const savedBills = (user: ConnectedAccount): readonly string[] => user.store.getItem(keyOf(user))?.split(" ") ?? [];
 
 function Shop({ user }: AccountProps) {
-  const [{ site, address }, { route }, saved] = [user, useLocation(), savedBills(user)];
-  const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(saved[0]).get("token") ?? "")];
+  const { site, address } = user;
+  const { route } = useLocation();
+  const saved = savedBills(user);
+  const typed = useSignal("");
+  const token = useSignal(new URLSearchParams(saved[0]).get("token") ?? "");
   const minings = useCachedQuery("minings", () => readMinings(site));
   const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
   const make = async (): Promise<void> => {
@@ -79,11 +82,13 @@ const priceOf = (site: Site, { amount }: Bill): string =>
   amount === undefined ? t("Any amount") : exactText(amount, site.cos);
 
 function Till({ user }: AccountProps) {
-  const [{ site, address }, query] = [user, useQueryText()];
-  const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
+  const { site, address } = user;
+  const query = useQueryText();
+  const bill = parseBill(site, address, query);
+  const link = `${location.origin}/pay/${address}${query}`;
   if (bill === undefined) return <DamagedLink />;
   // Bills are public, so a fraudulent payer could present an old, paid bill as a receipt.
-  if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1)))
+  if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1))) {
     return (
       <Failure
         problem={t(
@@ -91,6 +96,7 @@ function Till({ user }: AccountProps) {
         )}
       />
     );
+  }
   return (
     <div class="column payments">
       <div class="till">
@@ -116,11 +122,12 @@ function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [loo
   const sum = exactText(paid, cos);
   if (paid === 0n) return ["muted", t("No payment received yet.")];
   if (amount === undefined) return ["", t("Total received with this code: {sum}.", { sum })];
-  if (paid < amount)
+  if (paid < amount) {
     return [
       "problem",
       t("Underpaid: received {sum}, with {rest} still due.", { sum, rest: exactText(amount - paid, cos) }),
     ];
+  }
   if (paid > amount) return ["bill-paid", t("Overpaid by {rest}.", { rest: exactText(paid - amount, cos) })];
   return ["bill-paid", t("Paid in full.")];
 }

@@ -97,18 +97,24 @@ export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { 
 }
 
 export async function payBill(user: ConnectedAccount, checkout: Checkout, amount: bigint): Promise<string> {
-  const [{ site }, { payee, id, name, mining }] = [user, checkout];
+  const { site } = user;
+  const { payee, id, name, mining } = checkout;
   if (payee === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
   const { commission } = quoteOf(checkout, amount);
-  const [contract, args] = [miningOn(site), [mining?.token.address ?? ZeroAddress, payee, amount, id] as const];
+  const contract = miningOn(site);
+  const args = [mining?.token.address ?? ZeroAddress, payee, amount, id] as const;
   const label = t("Pay {amount}", { amount: exactText(amount + commission, site.cos) });
   const review: Reviewer = async (terms) => {
     await user.review(terms);
-    if (checkout.amount !== undefined && (await paidOf(site, checkout, "latest")) >= checkout.amount)
+    if (checkout.amount !== undefined && (await paidOf(site, checkout, "latest")) >= checkout.amount) {
       throw new UserFacingError("BILL_PAID", t("This bill was just paid by another transaction. Nothing was sent."));
+    }
   };
   await spend(payingTo({ ...user, review }, { address: payee, ...(name && { name }) }), {
-    ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },
+    label,
+    token: site.cos,
+    amount: amount + commission,
+    call: contract.call("pay", args),
     withPermit: (permit) => contract.call("payWithPermit", [...args, permit]),
     terms: { arrives: exactText(amount, site.cos), to: payee, ...(mining && { fee: exactText(commission, site.cos) }) },
   });

@@ -112,7 +112,8 @@ export function unlock(user: ConnectedAccount, { token, account }: Mining): Prom
 }
 
 export async function collect(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
-  const [label, arrives] = [t("Collect commission"), exactText(account.earned, user.site.cos)];
+  const label = t("Collect commission");
+  const arrives = exactText(account.earned, user.site.cos);
   await transact(user, { label, call: miningOn(user.site).call("collect", [token.address]), terms: { arrives } });
   return label;
 }

@@ -11,7 +11,8 @@ export const INBOX: InboxSource = {
     return { entries: await (await import("./savings/Banner")).pendingIn(safes, account), topics: safes };
   },
   async unsolicited(account) {
-    const [{ invited }, notes] = [await saverOf(account), notesOf(account)];
+    const { invited } = await saverOf(account);
+    const notes = notesOf(account);
     return invited
       .filter((safe) => /^0x[0-9a-f]{40}$/.test(safe) && !(safe in notes))
       .slice(0, MAX_WATCHED)

@@ -14,7 +14,8 @@ const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
 export function OpenTables() {
   const { path, query } = useLocation();
   const shown = Number.parseInt((backdropPath() ? query.sit : /^\/table\/(.*)/.exec(path)?.[1]) ?? "");
-  const [told, doubted] = [useStanding().value?.tables ?? [], doubtedTables()];
+  const told = useStanding().value?.tables ?? [];
+  const doubted = doubtedTables();
   const hidden = doubted.filter((name) => ![...told, shown].includes(Number.parseInt(name)));
   const tables = told.filter((index) => index !== shown);
   return [

@@ -37,10 +37,11 @@ export function useCounting(
     const count = async (): Promise<void> => {
       const { quests, claimed } = await ask<GameQuests>(server, `/api${questsPath(game.id, players[seat]?.owner)}`);
       const open = quests.filter((quest) => isOpen(quest) && !claimed.includes(quest.id));
-      for (const { id } of open.slice(0, MAX_COUNTED))
+      for (const { id } of open.slice(0, MAX_COUNTED)) {
         await ask(server, "/sponsor/quests", { quest: id, leaf: index, seat }).catch((error: ServerError) => {
           if (error.code !== "NOT_SPONSORED" && error.code !== "UNKNOWN_TABLE") throw error;
         });
+      }
     };
     count().catch(
       () => (problem.value = t("This game did not count toward quests, because the site could not sponsor it today.")),

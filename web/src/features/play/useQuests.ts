@@ -25,15 +25,14 @@ export function useQuests(game: HostedGame, owner: string | undefined) {
   }).value;
   const named = game.manifest.achievements.map((each) => localize(each));
   const shown = quests.flatMap((quest) => {
-    const [isClaimed, own] = [claimed.includes(quest.id), progress?.find((each) => each.quest === quest.id)];
+    const isClaimed = claimed.includes(quest.id);
+    const own = progress?.find((each) => each.quest === quest.id);
     const reward = catalogueOf(game).find(({ id }) => `${id}` === quest.item);
     if (reward === undefined || !(isClaimed || (game.isListed && isOpen(quest)))) return [];
     const steps = stepsOf(quest, named, own);
     const sum = (key: "done" | "wanted"): number => steps.reduce((total, step) => total + step[key], 0);
-    const [counts, isDone] = [
-      steps.map(({ name, done, wanted }) => `${name} ${done}/${wanted}`),
-      sum("done") === sum("wanted"),
-    ];
+    const counts = steps.map(({ name, done, wanted }) => `${name} ${done}/${wanted}`);
+    const isDone = sum("done") === sum("wanted");
     return [
       {
         quest,

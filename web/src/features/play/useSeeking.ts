@@ -25,12 +25,12 @@ interface SeekOptions {
 
 /** Runs matchmaking while the component is mounted, and navigates to the table once a match is found. */
 export function useSeeking() {
-  const [{ route }, attempt] = [useLocation(), useAction()];
-  const [stage, activeTicket] = [
-    useSignal<"waiting" | "sitting" | "offline" | undefined>(undefined),
-    useSignal<MatchmakingTicket | undefined>(undefined),
-  ];
-  const [ended, next] = [useRef(new AbortController()), useRef<MatchmakingTicket | undefined>(undefined)];
+  const { route } = useLocation();
+  const attempt = useAction();
+  const stage = useSignal<"waiting" | "sitting" | "offline" | undefined>(undefined);
+  const activeTicket = useSignal<MatchmakingTicket | undefined>(undefined);
+  const ended = useRef(new AbortController());
+  const next = useRef<MatchmakingTicket | undefined>(undefined);
   /** Withdraws the current ticket, and continues with another one unless a game has started in the meantime. */
   const switchTo = (ticket: MatchmakingTicket | undefined): void => {
     next.current = ticket;
@@ -50,7 +50,11 @@ export function useSeeking() {
       keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
     const find: typeof findTable = includesBot(readyNetwork(), players) && !signal.aborted ? playBots : findTable;
     const table = await find({
-      ...{ server, player, ticket, item, signal },
+      server,
+      player,
+      ticket,
+      item,
+      signal,
       onStage: (reached) => (stage.value = reached),
       onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
     });

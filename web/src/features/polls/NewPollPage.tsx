@@ -15,7 +15,8 @@ export const NewPollPage = () => <AccountFrame title={t("New poll")} back="/poll
 
 function NewPoll({ user }: AccountProps) {
   const { query, route } = useLocation();
-  const [question, choices] = [useSignal(""), useSignal("")];
+  const question = useSignal("");
+  const choices = useSignal("");
   const members = useSignal(`${(query.members ?? user.address).replaceAll(",", "\n")}\n`);
   const action = async (): Promise<void> => {
     const pollId = await createPoll(user, {

@@ -39,7 +39,8 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
   // Refetch periodically, because no event is emitted when a stage's deadline passes.
   const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
   const query = useCachedQuery(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
-  const [poll, user] = [query.value, connectedAccount.value];
+  const poll = query.value;
+  const user = connectedAccount.value;
   if (poll === undefined) return <Pending of={query} />;
   if (poll === null) return <p>{t("This poll does not exist on this network.")}</p>;
   return (
@@ -80,19 +81,23 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
 }
 
 function progressOf({ stage, ring: { length: keys }, members, votes, registersUntil, endsAt }: Poll): string {
-  if (stage === "registration")
+  if (stage === "registration") {
     return t(
       "{keys} of {members} members joined. Voting starts when everyone has joined, or on {time} if at least five have.",
       {
-        ...{ keys, members: members.length, time: momentText(registersUntil) },
+        keys,
+        members: members.length,
+        time: momentText(registersUntil),
       },
     );
-  if (stage === "voting")
+  }
+  if (stage === "voting") {
     return t("{votes} of {keys} members voted. The poll ends when everyone has voted, or on {time}.", {
       votes,
       keys,
       time: momentText(endsAt),
     });
+  }
   if (keys < POLL_LIMITS.minMembers) return t("Voting did not start because fewer than five members joined.");
   return t("{votes} of {keys} members voted.", { votes, keys });
 }
@@ -105,24 +110,23 @@ function Acts({ user, poll }: AccountProps & PollProps) {
     return <ActionForm label={label} action={() => reclaim(user, poll).then(() => label)} />;
   }
   if (member === undefined) return <p>{t("You are not a member of this poll.")}</p>;
-  if (poll.stage === "voting")
+  if (poll.stage === "voting") {
     return member.hasKey ? (
       <Ballot key={poll.pollId} user={user} poll={poll} />
     ) : (
       <p>{t("You did not join before voting started.")}</p>
     );
+  }
   if (member.hasKey) return <p>{t("You have joined. Come back when voting starts.")}</p>;
   const label = t("Join poll");
   return <ActionForm look="primary" label={label} action={() => takePart(voterOf(user), poll).then(() => label)} />;
 }
 
 function Ballot({ user, poll }: AccountProps & PollProps) {
-  const [choice, failure, isDone] = [
-    useSignal(-1),
-    useSignal<UserFacingErrorCode | "">(""),
-    useSignal(hasVoted(user, poll.pollId)),
-  ];
-  if (isDone.value)
+  const choice = useSignal(-1);
+  const failure = useSignal<UserFacingErrorCode | "">("");
+  const isDone = useSignal(hasVoted(user, poll.pollId));
+  if (isDone.value) {
     return (
       <>
         <p>
@@ -133,6 +137,7 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
         <button onClick={() => (isDone.value = false)}>{t("Not sure? Resend your vote")}</button>
       </>
     );
+  }
   const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
     if (choice.value < 0) throw new UserFacingError("NO_CHOICE", t("Choose an answer first."));
     await vote(voterOf(user), poll, choice.value, inPublic).catch((error: UserFacingError) => {
@@ -143,7 +148,8 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
     isDone.value = true;
     return label;
   };
-  const [secretly, publicly] = [t("Vote anonymously"), t("Vote publicly")];
+  const secretly = t("Vote anonymously");
+  const publicly = t("Vote publicly");
   return (
     <>
       <ActionForm look="primary" label={secretly} action={voting(secretly, false)}>

@@ -35,7 +35,8 @@ const Polls = ({ user }: AccountProps) => (
 );
 
 function List({ user, list }: AccountProps & { readonly list: PollList }) {
-  const [{ site, address }, before] = [user, useSignal("")];
+  const { site, address } = user;
+  const before = useSignal("");
   const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value}`;
   const read = async () => {
     const { rows, next } = await askLists<Page<ListedPoll>>(site, path);
@@ -43,7 +44,8 @@ function List({ user, list }: AccountProps & { readonly list: PollList }) {
     return { rows: await Promise.all(staged), next };
   };
   const query = useCachedQuery(path, read, { topics: [address] });
-  const [page, isOwn] = [query.value, list === "own"];
+  const page = query.value;
+  const isOwn = list === "own";
   if (!isOwn && !page?.rows.length && !before.value && !query.failure) return null;
   return (
     <Section title={TITLES[list]}>

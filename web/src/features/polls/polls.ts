@@ -51,8 +51,16 @@ export async function readPoll(site: Site, pollId: string): Promise<Poll | null>
   try {
     const { creator, question, registersUntil, endsAt, funds, registered, counts } = poll;
     return {
-      ...{ chainId: site.home.chainId, contract: contract.address, pollId, stage, votes: Number(poll.votes) },
-      ...{ creator, question, registersUntil, endsAt, funds },
+      chainId: site.home.chainId,
+      contract: contract.address,
+      pollId,
+      stage,
+      votes: Number(poll.votes),
+      creator,
+      question,
+      registersUntil,
+      endsAt,
+      funds,
       choices: [...poll.choices].map((text, at) => ({ text, count: Number(counts[at]) })),
       members: [...poll.members].map((address, seat) => ({
         address,
@@ -72,11 +80,15 @@ export async function readPoll(site: Site, pollId: string): Promise<Poll | null>
  */
 export async function createPoll(user: ConnectedAccount, draft: Draft): Promise<string> {
   const { site, address } = user;
-  const [texts, members] = [textsOf(draft), await membersOf(site, draft.members)];
+  const texts = textsOf(draft);
+  const members = await membersOf(site, draft.members);
   const price = PRICE_MARGIN * BigInt(await site.home.rpc("eth_gasPrice"));
   const terms: format.PollTerms = {
-    ...{ ...texts, members, salt: hexlify(randomBytes(32)) },
-    ...{ registrationPay: format.REGISTRATION_GAS * price, votePay: format.voteGas(members.length) * price },
+    ...texts,
+    members,
+    salt: hexlify(randomBytes(32)),
+    registrationPay: format.REGISTRATION_GAS * price,
+    votePay: format.voteGas(members.length) * price,
   };
   const effect = t("Prepays gas for {count} members. You can reclaim what they do not use.", {
     count: members.length,
@@ -94,15 +106,18 @@ export async function reclaim(user: ConnectedAccount, { pollId, funds }: Poll): 
 
 function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
   const { questionBytes, choiceBytes, minChoices, maxChoices } = format.POLL_LIMITS;
-  const [question, choices] = [draft.question.trim(), [...new Set(draft.choices.map((choice) => choice.trim()))]];
+  const question = draft.question.trim();
+  const choices = [...new Set(draft.choices.map((choice) => choice.trim()))];
   const fits = (text: string, max: number): boolean => text !== "" && toUtf8Bytes(text).length <= max;
-  if (!fits(question, questionBytes))
+  if (!fits(question, questionBytes)) {
     throw new UserFacingError("BAD_QUESTION", t("Enter a question of up to 400 letters or 130 Chinese characters."));
-  if (choices.length < minChoices || choices.length > maxChoices || !choices.every((it) => fits(it, choiceBytes)))
+  }
+  if (choices.length < minChoices || choices.length > maxChoices || !choices.every((it) => fits(it, choiceBytes))) {
     throw new UserFacingError(
       "BAD_CHOICES",
       t("Enter 2 to 8 different choices, each up to 100 letters or 33 Chinese characters."),
     );
+  }
   return { question, choices };
 }
 

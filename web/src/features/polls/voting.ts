@@ -61,7 +61,8 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
     (cause: ServerError): never => {
       const code = dynamicCode(cause.code);
       if (REVERTS.includes(code)) throw new Reverted(code);
-      const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
+      const rejection = REJECTIONS[code];
+      const failure = KEEPER_FAILURES[code];
       if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
       throw new UserFacingError(
         NO_KEEPER,
@@ -132,11 +133,12 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   const [poll, payee] = await Promise.all([readPoll(site, pollId), inPublic ? address : payeeOf(site)]);
   if (poll === null) throw new ServerError("RPC_UNAVAILABLE");
   const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });
-  if (ballot === undefined)
+  if (ballot === undefined) {
     throw new UserFacingError(
       "RING_KEY_MISMATCH",
       t("Your voting key does not match. Vote with the wallet or passkey that you joined with."),
     );
+  }
   const call = pollsOf(site).call("vote", [pollId, ballot]);
   const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
   const terms = { effect, warning: t("Your choice will be permanently public.") };

@@ -21,7 +21,8 @@ import { plural, t } from "../../ui/language";
 import { currentNameService } from "../../chain/deployedApps";
 
 export function AccountPage() {
-  const [user, account] = [connectedAccount.value, remembered.value];
+  const user = connectedAccount.value;
+  const account = remembered.value;
   const names = currentNameService();
   return (
     <SiteFrame title={t("Account")}>
@@ -74,7 +75,8 @@ async function signOut({ address, passkey, wallet }: Remembered): Promise<void> 
 }
 
 function Settings() {
-  const [tongue, colours] = [useSignal(language()), useSignal(theme())];
+  const tongue = useSignal(language());
+  const colours = useSignal(theme());
   const themes = Object.entries({ "": t("System"), light: t("Light"), dark: t("Dark") });
   return (
     <Section title={t("Settings")}>

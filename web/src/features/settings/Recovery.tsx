@@ -69,8 +69,9 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
 
 async function move(site: Site, account: Remembered, to: string): Promise<string> {
   const { address } = account;
-  if (to === address)
+  if (to === address) {
     throw new UserFacingError("NOT_A_RECEIVER", t("That wallet uses this same account, so there is nothing to move."));
+  }
   await review({
     title: t("Move everything"),
     leaves: t("All tokens and items in {address}", { address }),

@@ -31,7 +31,8 @@ const optionsOf = (tokens: readonly Token[]) => tokens.map(({ address, symbol })
 
 function Swap({ user }: AccountProps) {
   const tokens = user.site.tokensOn(user.site.home);
-  const [sold, bought] = [useSignal(ZeroAddress), useSignal("")];
+  const sold = useSignal(ZeroAddress);
+  const bought = useSignal("");
   const from = tokens.find(({ address }) => address === sold.value) as Token;
   const others = tokens.filter((token) => token !== from);
   const to = others.find(({ address }) => address === bought.value) ?? (others[0] as Token);
@@ -70,8 +71,11 @@ async function readHeld(token: Token, account: string): Promise<{ readonly held:
 }
 
 function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">) {
-  const [{ site, address }, go] = [user, useLocation().route];
-  const [typed, slippage, place] = [useSignal(""), useSignal("50"), useSignal(site.home.name)];
+  const { site, address } = user;
+  const go = useLocation().route;
+  const typed = useSignal("");
+  const slippage = useSignal("50");
+  const place = useSignal(site.home.name);
   const balance = useCachedQuery(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
     topics: [address],
   });
@@ -90,7 +94,8 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
   const label = t("Swap {what} for {to}", { what: amount ? amountText(amount, from) : from.symbol, to: to.symbol });
   const action = async (): Promise<string> => {
     const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
-    const [before, target] = [await balanceOf(to, address), place.value];
+    const before = await balanceOf(to, address);
+    const target = place.value;
     const minOut = await swap(user, shown, BigInt(slippage.value));
     if (target === site.home.name) return label;
     // The swap succeeded, but the RPC node may be lagging or unavailable.

@@ -38,13 +38,15 @@ function routerOf({ home, cos }: Site): SwapRouter {
 export async function offerFor(site: Site, from: Token, to: Token, amount: bigint): Promise<Offer> {
   const quote = await routerOf(site).quote(from.address, to.address, amount);
   const symbols = { from: from.symbol, to: to.symbol };
-  if (quote === undefined)
+  if (quote === undefined) {
     throw new UserFacingError(
       "NO_POOL",
       t("No route from {from} to {to} was found. Choose different tokens.", symbols),
     );
-  if (quote.amountOut === 0n)
+  }
+  if (quote.amountOut === 0n) {
     throw new UserFacingError("BAD_AMOUNT", t("The amount is too small to buy any {to}.", symbols));
+  }
   return { ...quote, from, to };
 }
 
@@ -82,11 +84,12 @@ async function requireOpen(
 ): Promise<void> {
   await requireFunds({ token: from, amount: amountIn, held: await balanceOf(from, address), verb: t("swap") }, fund);
   const now = await offerFor(site, from, to, amountIn);
-  if (now.amountOut < minOut)
+  if (now.amountOut < minOut) {
     throw new UserFacingError(
       "PRICE_MOVED",
       t("The price changed, so nothing was swapped. Review the new price and try again."),
     );
+  }
   await requireMovable(now, address);
 }
 
@@ -96,8 +99,10 @@ async function requireOpen(
  * @throws UserFacingError if the swap fails.
  */
 export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bigint): Promise<bigint> {
-  const [{ site, address }, { from, to, amountIn: amount }] = [user, offer];
-  const [minOut, warning] = [minAmountOut(offer.amountOut, slippageBps), warningOf(offer)];
+  const { site, address } = user;
+  const { from, to, amountIn: amount } = offer;
+  const minOut = minAmountOut(offer.amountOut, slippageBps);
+  const warning = warningOf(offer);
   await requireOpen(user, offer, minOut);
   const deadline = (await timeOf(site.home)) + SWAP_SECONDS;
   const call = { chainId: site.home.chainId, ...routerOf(site).swap(offer, { minOut, to: address, deadline }) };
@@ -109,8 +114,9 @@ export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bi
   } catch (error) {
     if (!(error instanceof Reverted)) throw error;
     await requireOpen({ ...user, fund: undefined }, offer, minOut);
-    if ((await timeOf(site.home)) > deadline)
+    if ((await timeOf(site.home)) > deadline) {
       throw new UserFacingError("SWAP_EXPIRED", t("The quote expired, so nothing was swapped. Try again."));
+    }
     throw new UserFacingError(
       "LESS_THAN_QUOTED",
       t(
@@ -122,7 +128,8 @@ export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bi
 
 /** See `WalletExtension.quotePurchase`. The router swaps exact inputs, so this searches for an input that is enough. */
 export async function quotePurchase(site: Site, to: Token, amount: bigint): Promise<Purchase | undefined> {
-  const [router, from] = [routerOf(site), nativeTokenOf(site.home)];
+  const router = routerOf(site);
+  const from = nativeTokenOf(site.home);
   const sale = await router.quote(to.address, ZeroAddress, amount);
   // Buying costs more than selling yields, by the slippage and twice the pool's fee.
   let cost = sale && (sale.amountOut * 102n) / 100n + 1n;

@@ -9,7 +9,8 @@ import { Row, Section } from "../../ui/parts";
 import { isSameAddress, momentText } from "../../ui/text";
 import { t, withoutGaps } from "../../ui/language";
 
-const [READ, SHOWN] = [100, 12];
+const READ = 100;
+const SHOWN = 12;
 /**
  * Events that are hidden from the activity list, because they are too frequent or add nothing to the other events of
  * their transaction.
@@ -29,15 +30,19 @@ const isOpening = ({ name, args }: IndexedEvent, address: string): boolean =>
  * describes only the mechanism.
  */
 function ownSentence(event: IndexedEvent, address: string): string | undefined {
-  const [{ name, args }, table] = [event, event.args.session];
+  const { name, args } = event;
+  const table = event.args.session;
   const items = (amount: unknown, id: unknown): string => itemsText(BigInt(`${amount}`), id);
   if (isOpening(event, address)) return t("Your game account was opened");
-  if (name === "QuestClaimed")
+  if (name === "QuestClaimed") {
     return t("You completed a quest and received {items}", { items: items(args.amount, args.item) });
-  if (name === "TransferSingle" && args.from === ZERO_ADDRESS && isSameAddress(args.to, address))
+  }
+  if (name === "TransferSingle" && args.from === ZERO_ADDRESS && isSameAddress(args.to, address)) {
     return t("You received {items}", { items: items(args.value, args.id) });
-  if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
+  }
+  if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address)) {
     return t("You joined table {table}", { table });
+  }
   return name === "SessionSettle" && !gainsOf(event, address) ? t("Game at table {table} ended", { table }) : undefined;
 }
 
@@ -52,8 +57,9 @@ export function Activity({ user: { site, address } }: AccountProps) {
   const events = new Map<string, IndexedEvent>();
   for (const event of value?.rows ?? []) {
     const known = events.get(event.transaction);
-    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name) && !GREATER.test(event.name)))
+    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name) && !GREATER.test(event.name))) {
       continue;
+    }
     events.set(event.transaction, event);
   }
   // Hide other parties' addresses to prevent address poisoning, where attackers send dust from look-alike addresses to

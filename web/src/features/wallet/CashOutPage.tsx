@@ -24,17 +24,21 @@ function CashOut({ user }: AccountProps) {
 /** Form for withdrawing from layer 2. */
 export function CashOutForm({ user, token }: AccountProps & { readonly token: Token }) {
   const { site, address } = user;
-  const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
+  const typed = useSignal("");
+  const receiver = useTypedAccount(site, address);
+  const { route } = useLocation();
   const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
   const query = useCachedQuery(`cash out ${address}`, read, { topics: [address] });
   const [accounts, max = 0n] = query.value ?? [];
   const amount = ifValid(() => parseAmount(typed.value, token));
   const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
-  const [label, chain] = [t("Withdraw {what}", { what }), site.home.name];
+  const label = t("Withdraw {what}", { what });
+  const chain = site.home.name;
   const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
-    const [wanted, to] = [parseAmount(typed.value, token), await receiver.resolve()];
+    const wanted = parseAmount(typed.value, token);
+    const to = await receiver.resolve();
     await cashOut(payingTo(user, to), token, wanted, to.address);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });

@@ -26,7 +26,8 @@ interface DepositProps extends AccountProps {
 /** Form for depositing to layer 2. */
 export function DepositForm({ user, token, receiver = user.address }: DepositProps) {
   const { site, address } = user;
-  const [typed, { route }] = [useSignal(""), useLocation()];
+  const typed = useSignal("");
+  const { route } = useLocation();
   const read = () =>
     Promise.all([
       depositFee(site),
@@ -43,11 +44,12 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
   const action = async (): Promise<string> => {
     if (fee === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
     const wanted = parseAmount(typed.value, token);
-    if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held)
+    if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held) {
       throw new UserFacingError(
         "TOO_LITTLE",
         t("Your balance does not cover this amount plus the fee. Select Max to deposit as much as possible."),
       );
+    }
     // A deposit of the native token must not offer to pay for its own gas with a withdrawal.
     await deposit(token.asset === 0 ? { ...user, fund: undefined } : user, token, wanted, fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");

@@ -16,7 +16,9 @@ export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Con
 
 function Send({ user }: AccountProps) {
   const places = useAssets(user);
-  const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(user.site), useSignal("")];
+  const chosen = useSignal("");
+  const receiver = useTypedAccount(user.site);
+  const typed = useSignal("");
   const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
   if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
   // Keep the selected asset even if its balance drops to zero, so that the form never switches assets automatically.
@@ -39,7 +41,8 @@ function Send({ user }: AccountProps) {
   const what = ifValid(() => amountText(parseAmount(typed.value, asset), asset)) ?? symbol;
   const action = async (): Promise<string> => {
     const account = await receiver.resolve();
-    const [to, amount] = [account.address, parseAmount(typed.value, asset)];
+    const to = account.address;
+    const amount = parseAmount(typed.value, asset);
     if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
     if (asset.isItem) requireBalance(all, amount, asset, place);
     await asset.send(payingTo(user, account), to, amount === free ? "all" : amount);

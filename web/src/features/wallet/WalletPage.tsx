@@ -50,7 +50,9 @@ function useAppBalances(user: ConnectedAccount) {
 
 function Wallet({ user }: AccountProps) {
   const { site, address } = user;
-  const [places, waiting, inApps] = [useAssets(user), useWaiting(user), useAppBalances(user)];
+  const places = useAssets(user);
+  const waiting = useWaiting(user);
+  const inApps = useAppBalances(user);
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
   const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, ...inApps];
@@ -62,7 +64,8 @@ function Wallet({ user }: AccountProps) {
   const [total, others] = split(user, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
-  const [now, none] = [BigInt(chainSeconds(requireNetwork())), amountOf(0n, nativeTokenOf(site.home))];
+  const now = BigInt(chainSeconds(requireNetwork()));
+  const none = amountOf(0n, nativeTokenOf(site.home));
   return (
     <div class="column">
       <section class="total" aria-label={t("Total")}>
@@ -145,7 +148,8 @@ function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<
 
 /** Returns two formatted strings: the total in the home chain's native token, and the totals of all other assets. */
 function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
-  const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
+  const sums = sumsOf(amounts);
+  const nativeToken = nativeTokenOf(site.home);
   const others = sums
     .filter(({ symbol }) => symbol !== nativeToken.symbol)
     .map((each) => amountText(each.amount, each));

@@ -75,8 +75,9 @@ export async function assetsOn(site: Site, chain: Chain, account: string): Promi
         // Reserve twice the fee, because the gas price may rise before signing.
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
-      if (!paysGas)
+      if (!paysGas) {
         await requireFunds({ token, amount: value, held: await balanceOf(token, account), verb: t("send") }, user.fund);
+      }
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
       return transact(user, { ...paymentOf(value, token, to, chain), call });
     };

@@ -41,11 +41,10 @@ const offerOf = (site: Site, token: Token, amount: bigint): FillOffer =>
  * @param max The fast withdrawal limit, as returned by `maxInstantWithdrawal`.
  */
 export function exitTerms(site: Site, token: Token, parts: readonly bigint[], max: bigint) {
-  const [amount, fees] = [sum(parts), parts.map((part) => feeOf(site, token, part))];
-  const [fee, time] = [
-    exactText(sum(fees), token),
-    momentText(chainSeconds(site.network) + site.network.challengeSeconds),
-  ];
+  const amount = sum(parts);
+  const fees = parts.map((part) => feeOf(site, token, part));
+  const fee = exactText(sum(fees), token);
+  const time = momentText(chainSeconds(site.network) + site.network.challengeSeconds);
   const isFast = !fees.includes(0n) && amount <= max;
   return {
     isFast,
@@ -117,8 +116,9 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
   const { site, address } = user;
   const posted = new PostedApi(site.server);
   const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
-  if (!balance?.amount)
+  if (!balance?.amount) {
     throw new UserFacingError("TOO_LITTLE", t("You have no balance of this token in the last posted batch."));
+  }
   const { index: from, amount, asset } = balance;
   await reviewExit(user, token, [amount], to, 0n);
   const withdrawal = {
@@ -133,8 +133,9 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
   const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (rejection === undefined) return;
   // A second L1 queue entry with the same nonce would cost a fee and have no effect.
-  if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE")
+  if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE") {
     throw new UserFacingError(rejection, t("You have an earlier transaction pending. Try again after the next batch."));
+  }
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
   await transact(user, {
     label: t("Force withdrawal"),

@@ -64,13 +64,15 @@ async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<read
     title: t("Withdrawal of {amount}", { amount }),
     link: `/explorer/leaves/${exit.index}`,
   };
-  if (await isPaid(site, exit))
+  if (await isPaid(site, exit)) {
     return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
+  }
   site.awaited.add(exit.index);
   const progress = await exitState(user, exit, amount);
   // The sponsor rejects this request until the withdrawal is in a posted batch.
-  if (exit.kind === "Exit" && exit.asset === 0)
+  if (exit.kind === "Exit" && exit.asset === 0) {
     askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
+  }
   return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
 }
 
@@ -116,7 +118,8 @@ async function exitState(
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
   if (postedAt === undefined) return { state: t("Processing. You can close this page."), isMoving: true };
   store.setItem(key, `${postedAt}`);
-  const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
+  const from = BigInt(postedAt);
+  const until = BigInt(postedAt) + BigInt(site.network.challengeSeconds);
   const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
   const time = momentText(until);
   return {

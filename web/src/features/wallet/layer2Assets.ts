@@ -91,11 +91,12 @@ async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<WalletAsset>
   const unit = await itemUnit(site, id);
   const send: WalletAsset["send"] = async (user, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
-    if (to === undefined)
+    if (to === undefined) {
       throw new UserFacingError(
         "NO_ACCOUNT",
         t("The recipient has no layer 2 account yet. Send them some funds first to create one."),
       );
+    }
     const quantity = wanted === "all" ? amount : wanted;
     await reviewTransfer(user, quantity, unit, owner);
     return sendOnLayer2(user, { label: transferLabel(quantity, unit, owner), account: item.account }, (client) =>

@@ -26,8 +26,9 @@ export async function moveAll(
           () => each.free,
           () => 0n,
         );
-    if (moved < each.amount)
+    if (moved < each.amount) {
       left.push(t("{amount} on {place}", { amount: amountText(each.amount - moved, each), place: each.place }));
+    }
   }
   return left;
 }

@@ -9,7 +9,9 @@ import { t } from "../../ui/language";
 
 /** Returns the funds that contracts on a chain owe to an account and hold until it withdraws them. */
 export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
-  const [nativeToken, all, { contracts }] = [[nativeTokenOf(chain)], site.tokensOn(chain), site];
+  const nativeToken = [nativeTokenOf(chain)];
+  const all = site.tokensOn(chain);
+  const { contracts } = site;
   const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
     [chain.gateway, nativeToken, t("Fees you earned by delivering messages.")],
   ];

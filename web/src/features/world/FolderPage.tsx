@@ -26,7 +26,8 @@ function originsIn(text: string): readonly string[] {
 }
 
 function FileServerForm() {
-  const [typed, isWrong] = [useSignal(""), useSignal(false)];
+  const typed = useSignal("");
+  const isWrong = useSignal(false);
   const submit = (event: Event): void => {
     event.preventDefault();
     const origins = originsIn(typed.value);

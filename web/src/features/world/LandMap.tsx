@@ -29,7 +29,8 @@ function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {
  * visitor there.
  */
 export function LandMap({ world, onTravel }: { readonly world: World; readonly onTravel: () => void }) {
-  const [here, grid] = [world.land.here.value, useSignal<Grid | undefined>(undefined)];
+  const here = world.land.here.value;
+  const grid = useSignal<Grid | undefined>(undefined);
   useEffect(() => {
     let isCurrent = true;
     void readGrid(world.land.origins, here, GRID_RADIUS).then((read) => isCurrent && (grid.value = read ?? grid.value));

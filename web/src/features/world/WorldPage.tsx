@@ -41,7 +41,8 @@ export function WorldPage() {
 function Visit({ contract }: { readonly contract: string | undefined }) {
   const { at, sit } = useLocation().query;
   const world = useMemo(() => new World([server.origin], parseCell(at), server), []);
-  const [here, account] = [keyOf(world.land.here.value), remembered.value?.address];
+  const here = keyOf(world.land.here.value);
+  const account = remembered.value?.address;
   useEffect(() => {
     if (sit) return;
     document.title = `${t("World")} · COS GameNet`;
@@ -77,11 +78,14 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
 }
 
 function Actions({ world }: { readonly world: World }) {
-  const [isBuilding, seated] = [useSignal(false), useSignal<TableSpot | undefined>(undefined)];
+  const isBuilding = useSignal(false);
+  const seated = useSignal<TableSpot | undefined>(undefined);
   if (isBuilding.value) return <Lazy load={builder} props={{ world, onEnd: () => (isBuilding.value = false) }} />;
   if (seated.value) return <Lazy load={seat} props={{ spot: seated.value, onEnd: () => (seated.value = undefined) }} />;
-  const [here, grid] = [world.land.here.value, world.land.grid.value];
-  const [parcel, lock] = [grid?.get(keyOf(here)), world.content.value?.locked?.[0]?.lock];
+  const here = world.land.here.value;
+  const grid = world.land.grid.value;
+  const parcel = grid?.get(keyOf(here));
+  const lock = world.content.value?.locked?.[0]?.lock;
   const isOwn = remembered.value !== undefined && isSameAddress(parcel?.holder, remembered.value.address);
   const tables = world.tables.value.filter((_, at) => world.town.value === undefined || at === world.nearTable.value);
   return (

@@ -21,13 +21,17 @@ const isNight = (): boolean =>
 
 /** Renders the 3D town and its controls. Falls back to the 2D map if WebGL is unavailable. */
 export function WorldView({ world, menu, children }: WorldViewProps) {
-  const [canvas, isFlat, showsMap] = [useRef<HTMLCanvasElement>(null), useSignal(false), useSignal(false)];
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const isFlat = useSignal(false);
+  const showsMap = useSignal(false);
   useEffect(() => {
     const close = open(world, canvas.current as HTMLCanvasElement);
     isFlat.value = world.town.value === undefined;
     return close;
   }, [world]);
-  const [here, problem, talk] = [world.land.here.value, world.content.value?.problem, world.talk.value];
+  const here = world.land.here.value;
+  const problem = world.content.value?.problem;
+  const talk = world.talk.value;
   const isBuilding = world.draft.value !== undefined;
   return (
     <div class="world" data-at={keyOf(here)}>
@@ -92,7 +96,8 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   }
   world.town.value = town;
   const ends = [() => land.close(), () => town?.close()];
-  let [isShown, isBusy] = [false, false];
+  let isShown = false;
+  let isBusy = false;
   // Load game names first, because table signs need them. Load the chat code only after the first parcel.
   const complete = async (): Promise<void> => {
     if (!world.hasGames) await world.readGames();

@@ -44,13 +44,18 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
 export async function buyCreation(user: ConnectedAccount, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = user;
   const [, price] = await worldOf(site).read("creationOf", [id]);
-  if (price === 0n)
+  if (price === 0n) {
     throw new UserFacingError("NOT_FOR_SALE", t("The creator is not selling this here. Check the marketplace."));
-  if (shown !== undefined && price > shown)
+  }
+  if (shown !== undefined && price > shown) {
     throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
+  }
   await requireUnblocked(site, id);
   await spend(user, {
-    ...{ label: t("Buy {name}", { name }), token: site.cos, amount: price },
-    ...{ call: worldOf(site).call("buy", [id, price]), terms: { arrives: `1 × ${name}` } },
+    label: t("Buy {name}", { name }),
+    token: site.cos,
+    amount: price,
+    call: worldOf(site).call("buy", [id, price]),
+    terms: { arrives: `1 × ${name}` },
   });
 }

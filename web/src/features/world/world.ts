@@ -91,7 +91,8 @@ export class World {
     })),
   );
   readonly nearTable = computed(() => {
-    const [{ x, y }, [east, , south]] = [this.land.here.value, this.pose.value];
+    const { x, y } = this.land.here.value;
+    const [east, , south] = this.pose.value;
     const metres = (this.content.value?.scene?.tables ?? []).map(({ at }) =>
       Math.hypot(x * PITCH_METRES + at[0] - east, y * PITCH_METRES + at[1] - south),
     );
@@ -130,7 +131,8 @@ export class World {
 
   /** Returns the name of the parcel on which the visitor stands. */
   placeName(): string {
-    const [here, grid] = [this.land.here.value, this.land.grid.value];
+    const here = this.land.here.value;
+    const grid = this.land.grid.value;
     if (this.content.value?.scene?.name) return this.content.value.scene.name;
     if (grid === undefined || isPlaza(here)) return t("Loading…");
     return grid.has(keyOf(here)) ? t("Claimed") : t("Unclaimed land");

@@ -33,7 +33,8 @@ export async function importFileLog(
   { directory, postgres, scope, takeOver }: LogImport,
   signal: AbortSignal,
 ): Promise<{ readonly checkpoints: number; readonly records: number; readonly loans: number }> {
-  const [files, database] = [new FileLogStore(directory, scope), new PostgresLogStore(postgres, scope, systemClock)];
+  const files = new FileLogStore(directory, scope);
+  const database = new PostgresLogStore(postgres, scope, systemClock);
   const cleanups: (() => Promise<void>)[] = [() => files.close(), () => database.close()];
   try {
     const source = await files.begin();

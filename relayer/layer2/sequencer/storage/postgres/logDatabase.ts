@@ -7,8 +7,10 @@ import { systemClock } from "../../../../../runtime/systemClock";
 /** One connection each for frames, the lease, checkpoints and loans, so that none of them waits for another. */
 const CONNECTIONS = 4;
 /** Time for a connection or a response. For responses, it doubles with each repetition, to allow for large rows. */
-const [TIMEOUT_MS, MAX_TIMEOUT_MS] = [3_000, 60_000];
-const [BACKOFF_MS, MAX_BACKOFF_MS] = [50, 500];
+const TIMEOUT_MS = 3_000;
+const MAX_TIMEOUT_MS = 60_000;
+const BACKOFF_MS = 50;
+const MAX_BACKOFF_MS = 500;
 
 /**
  * The connections to the database that holds the log. It uses `pg` directly, because Kysely does not pass on the

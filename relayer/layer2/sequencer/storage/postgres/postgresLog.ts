@@ -69,7 +69,8 @@ export class PostgresLog implements SequencerLog {
 
   /** Copies another log into an empty database. The copy becomes visible with the last statement. */
   async import(source: SequencerLog): Promise<number> {
-    const [first, positions] = [await this.skipOldFrames(), new Map<string, bigint>()];
+    const first = await this.skipOldFrames();
+    const positions = new Map<string, bigint>();
     let count = 0;
     for (const oldest of source.checkpoints.slice(0, 1)) {
       for await (const { name, records } of source.read(oldest)) {
@@ -80,8 +81,9 @@ export class PostgresLog implements SequencerLog {
       }
     }
     const starts = source.checkpoints.map(({ next }) => positions.get(next));
-    for (const [at, each] of source.checkpoints.entries())
+    for (const [at, each] of source.checkpoints.entries()) {
       await this.upload(starts[at], [await source.readCheckpoint(each)]);
+    }
     const batches = source.checkpoints.map(({ batch }) => batch);
     await this.lease.write(WRITE.publish, starts, batches, -1);
     return count;
@@ -101,10 +103,11 @@ export class PostgresLog implements SequencerLog {
   }
 
   async *read(checkpoint: Checkpoint, follows?: () => Promise<boolean>): AsyncGenerator<LogSection> {
-    let [term, isAtCheckpoint] = [Number(checkpoint.file), true];
+    let term = Number(checkpoint.file);
+    let isAtCheckpoint = true;
     this.next = BigInt(checkpoint.next);
     for (;;) {
-      const rows = await this.lease.query<FrameRow>(READ.frames, this.next, term, isAtCheckpoint);
+      const rows: readonly FrameRow[] = await this.lease.query(READ.frames, this.next, term, isAtCheckpoint);
       for (const row of rows) {
         if (!row.isAnchored) throw this.lease.end("replaced");
         if (row.position === null) break;
@@ -139,7 +142,8 @@ export class PostgresLog implements SequencerLog {
   /** Resolves once the state is copied to memory. The upload continues while the sequencer executes transactions. */
   async checkpoint(batch: bigint, oldest: bigint, state: Iterable<Uint8Array>): Promise<void> {
     await this.durable();
-    const [position, parts] = [this.next, new Array<Uint8Array>()];
+    const position = this.next;
+    const parts = new Array<Uint8Array>();
     for (const part of state) parts.push(await setImmediate(part));
     this.tailBytes = 0;
     this.inBackground(async () => {
@@ -215,7 +219,8 @@ function recordsOf({ position, format, bytes }: FrameRow & { position: string })
 
 /** Divides records into at least one frame. */
 function* split(records: readonly Uint8Array[]): Generator<readonly Uint8Array[]> {
-  let [start, bytes] = [0, 0];
+  let start = 0;
+  let bytes = 0;
   for (const [at, record] of records.entries()) {
     if ((bytes += record.length) < IMPORTED_FRAME_BYTES) continue;
     yield records.slice(start, at + 1);

@@ -6,7 +6,8 @@ import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 describe("Anvil", () => {
   it("forgets the states that nobody needs, and leaves no file behind", async () => {
-    const [folder, environment] = [temporaryFolder("user-"), process.env];
+    const folder = temporaryFolder("user-");
+    const environment = process.env;
     const user = { HOME: environment.HOME, TMPDIR: environment.TMPDIR };
     Object.assign(environment, { HOME: folder, TMPDIR: folder });
     const node = await startAnvil({ chainId: 31_337, retainedStates: 20 }).finally(() => {

@@ -118,7 +118,8 @@ describe("Limits of a lane [gas]", () => {
     const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
     const burst = await ethers.deployContract("BurstSenderMock", [], owner);
     await burst.waitForDeployment();
-    const [recipient, count] = [onRemote(wallets[0]!.address), 256];
+    const recipient = onRemote(wallets[0]!.address);
+    const count = 256;
     for (let sent = 0; sent < IN_FLIGHT; sent += count) {
       const { data } = await burst.getFunction("send").populateTransaction(gateway.target, recipient, "0x", [], count);
       await (await owner.sendTransaction({ to: burst.target as string, data, gasLimit: TX_GAS })).wait();

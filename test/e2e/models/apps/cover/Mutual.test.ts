@@ -4,7 +4,8 @@ import { DAY, DOCUMENT, accountAt, accountsAt, deployMutual } from "../../../../
 import { operationCount } from "../../../../support/operationCount";
 import { Random } from "../../../../support/random";
 
-const [OPERATIONS, PEOPLE] = [4_500, 6];
+const OPERATIONS = 4_500;
+const PEOPLE = 6;
 const sum = (amounts: readonly number[]): number => amounts.reduce((total, each) => total + each, 0);
 
 interface Payment {
@@ -139,13 +140,12 @@ class Run {
   async both(club: Club, model: () => boolean, send: () => Promise<unknown>): Promise<boolean> {
     const { mutual, token } = this.f;
     await time.setNextBlockTimestamp((club.now = ++this.now));
-    const [isDone, label] = [model(), `operation ${++this.operations}`];
+    const isDone = model();
+    const label = `operation ${++this.operations}`;
     if (!isDone) return expect(send(), label).to.be.reverted.then(() => false);
     await send();
-    const [owed, index] = [
-      sum(this.clubs.flatMap(({ people }) => people.map(({ balance }) => balance))),
-      this.operations % PEOPLE,
-    ];
+    const owed = sum(this.clubs.flatMap(({ people }) => people.map(({ balance }) => balance)));
+    const index = this.operations % PEOPLE;
     const found = [
       await mutual.owed(token),
       await token.balanceOf(mutual),
@@ -156,9 +156,14 @@ class Run {
   }
 
   async step(): Promise<void> {
-    const [{ random }, { by }] = [this, this.f];
-    const [club, index, choice] = [random.pick(this.clubs), random.below(PEOPLE), random.below(20)];
-    const [{ id, cap, people }, one, mine] = [club, club.people[index]!, by(index)];
+    const { random } = this;
+    const { by } = this.f;
+    const club = random.pick(this.clubs);
+    const index = random.below(PEOPLE);
+    const choice = random.below(20);
+    const { id, cap, people } = club;
+    const one = club.people[index]!;
+    const mine = by(index);
     const max = [...people.entries()].filter(() => random.below(6) !== 0);
     this.now += random.below(2 * DAY);
     for (const claim of club.claims.filter((each) => club.isOpen(each) && random.below(2) === 0)) {
@@ -172,24 +177,25 @@ class Run {
     const mayShrink = people.filter(club.stays).length > 3;
     if (this.now >= one.leavesAt || (choice === 0 && mayShrink)) {
       const motion = club.stays(one) ? "expel" : "admit";
-      for (const [at, voter] of max)
+      for (const [at, voter] of max) {
         await this.both(
           club,
           () => club.back(voter, one, motion === "admit"),
           () => by(at)[motion](id, accountAt(index)),
         );
+      }
       await this.both(
         club,
         () => club.join(one),
         () => mine.join(id),
       );
-    } else if (choice === 1 && mayShrink)
+    } else if (choice === 1 && mayShrink) {
       await this.both(
         club,
         () => club.giveNotice(one),
         () => mine.giveNotice(id),
       );
-    else if (choice < 6) await this.withdraw(club, index, club.free(one) + random.below(2));
+    } else if (choice < 6) await this.withdraw(club, index, club.free(one) + random.below(2));
     else if (choice < 9 || one.balance < cap) await this.deposit(club, index, random.below(3 * cap));
     else if (
       await this.both(
@@ -198,7 +204,8 @@ class Run {
         () => mine.openClaim(id, cap, DOCUMENT),
       )
     ) {
-      const [claim, claimId] = [club.claims.at(-1)!, ++this.claims];
+      const claim = club.claims.at(-1)!;
+      const claimId = ++this.claims;
       for (const [at, voter] of max) {
         const amount = random.pick([cap, random.below(cap)]);
         await this.both(
@@ -244,12 +251,13 @@ describe("Mutual, beside a model of two clubs in one token", () => {
     const reached = new Set(run.clubs.flatMap((club) => [...club.reached]));
     expect([...reached]).to.have.members(["whole", "cut", "short", "leaver pays", "return"]);
 
-    for (const { club, one, index } of seats)
+    for (const { club, one, index } of seats) {
       await run.both(
         club,
         () => club.giveNotice(one),
         () => f.by(index).giveNotice(club.id),
       );
+    }
     run.now += 14 * DAY;
     for (const { club, one, index } of seats) await run.withdraw(club, index, one.balance);
     expect(await f.token.balanceOf(f.mutual)).to.equal(0);

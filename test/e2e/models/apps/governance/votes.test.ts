@@ -33,10 +33,13 @@ class Locks {
 
   async change(): Promise<void> {
     const { f, random } = this;
-    const [who, pool] = [random.pick(this.accounts), random.pick(this.pools)];
+    const who = random.pick(this.accounts);
+    const pool = random.pick(this.pools);
     const amount = BigInt(1 + random.below(10_000)) * 10n ** 18n + BigInt(random.below(1_000));
-    const [held, lot] = [pool.shares.get(who) ?? 0n, random.below(this.pledges.length + 1)];
-    const [kind, pledge] = [random.below(10), this.pledges[lot]];
+    const held = pool.shares.get(who) ?? 0n;
+    const lot = random.below(this.pledges.length + 1);
+    const kind = random.below(10);
+    const pledge = this.pledges[lot];
     if (kind === 0) {
       const bps = BigInt(random.pick([1, 2_000]));
       await f.delegation.connect(f.registry.signer).slash(pool.validator.address, bps);
@@ -80,8 +83,10 @@ class Locks {
 
 describe("The votes of a governor, beside a model of pledges, bonds and slashes", () => {
   it("count each locked COS once at most, for the voter that is nearest to it [GOV-2]", async () => {
-    const [f, random] = [await deployGovernor(), new Random(1)];
-    const [locks, proposer] = [new Locks(f, random), f.vault.signer];
+    const f = await deployGovernor();
+    const random = new Random(1);
+    const locks = new Locks(f, random);
+    const proposer = f.vault.signer;
     await f.delegation.connect(f.registry.signer).open(f.vault.address, 0, 0, 0);
     await f.delegation.connect(proposer).delegate(f.vault.address, millions(1));
     await time.increase(await f.governor.votingDelay());
@@ -90,7 +95,8 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
       const proposal = await propose(f.governor, proposer, [callTo(f.token, "approve", f.vault.address, round)]);
       for (let count = 0; count < 12; count++) await locks.change();
       await proposal.open();
-      const [parts, ballots] = [locks.parts(), new Map<Account, { support: number; named: readonly Account[] }>()];
+      const parts = locks.parts();
+      const ballots = new Map<Account, { support: number; named: readonly Account[] }>();
       const holderOf = ({ claims }: Part) =>
         claims.find(
           ({ voter, naming }) => ballots.has(voter) && (!naming || ballots.get(voter)?.named.includes(naming)),
@@ -100,7 +106,8 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
       for (let count = 0; count < 15; count++) {
         // Whatever moves after the snapshot must change nothing.
         if (random.below(3) === 0) await locks.change();
-        const [voter, support] = [random.pick(locks.accounts), random.below(3)];
+        const voter = random.pick(locks.accounts);
+        const support = random.below(3);
         const named = f.validators.filter((validator) => validator !== voter && random.below(4) !== 0);
         const voting = proposal.vote(voter, support, ...named);
         if (ballots.has(voter)) {
@@ -114,8 +121,9 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
           continue;
         }
         await voting;
-        for (const { voter: holder, naming } of parts.flatMap((part) => holderOf(part) ?? []))
+        for (const { voter: holder, naming } of parts.flatMap((part) => holderOf(part) ?? [])) {
           if (holder === voter && naming) overrides[ballots.has(naming) ? "after" : "before"]++;
+        }
         const tally = [0, 1, 2].map((choice) => sumOf((each) => ballots.get(each)?.support === choice));
         expect([...(await f.governor.proposalVotes(proposal.id))], `round ${round}`).to.deep.equal(tally);
       }

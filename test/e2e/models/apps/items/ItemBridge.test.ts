@@ -86,7 +86,8 @@ class Run {
   }
 
   async compare(item: Item, side: Side): Promise<void> {
-    const [{ lockbox, bridged }, { id, balances }] = [this.fixture, item];
+    const { lockbox, bridged } = this.fixture;
+    const { id, balances } = item;
     const { end, token, chainId } = this.ends[side];
     const owed = sum(balances.remote) + sum([...this.open].map((each) => (each.item === item ? each.amount : 0n)));
     expect(await lockbox.locked(REMOTE, id)).to.equal(owed);
@@ -109,8 +110,10 @@ class Run {
   }
 
   private async send(item: Item, side: Side): Promise<void> {
-    const [{ end, chainId }, bucket] = [this.ends[side], item.buckets[side]];
-    const [from, to] = [this.random.below(2), this.random.pick([0, 0, 1, 1, REJECTING_RECEIVER])];
+    const { end, chainId } = this.ends[side];
+    const bucket = item.buckets[side];
+    const from = this.random.below(2);
+    const to = this.random.pick([0, 0, 1, 1, REJECTING_RECEIVER]);
     const held = item.balances[side][from]!;
     const amount = min(held || 1n, BigInt(1 + this.random.below(1_200)));
     const receiver = this.holders[to] ?? this.fixture.manager;
@@ -130,7 +133,8 @@ class Run {
 
   private async deliver(transfer: Transfer): Promise<void> {
     const { sendId, side, item, to, amount } = transfer;
-    const [{ gateway }, bucket] = [this.ends[side], item.buckets[OTHER[side]]];
+    const { gateway } = this.ends[side];
+    const bucket = item.buckets[OTHER[side]];
     await gateway.deliver(sendId, this.ends[OTHER[side]].gateway);
     const outcome = to === REJECTING_RECEIVER ? "refused" : amount > this.available(bucket) ? "limited" : "arrived";
     this.seen.add(`${side} ${outcome}`);
@@ -144,7 +148,8 @@ class Run {
 
   private async reclaim(transfer: Transfer): Promise<void> {
     const { sendId, side, item, from, amount, room } = transfer;
-    const [{ end, chainId }, holder] = [this.ends[side], this.holders[from]!];
+    const { end, chainId } = this.ends[side];
+    const holder = this.holders[from]!;
     const sent = end.reclaim(sendId, holder, chainId, item.id, amount, holder, { gasLimit: 1e6 });
     if (room > this.available(item.buckets[side])) {
       await expect(sent).to.be.revertedWithCustomError(end, "ItemLimitExceeded");

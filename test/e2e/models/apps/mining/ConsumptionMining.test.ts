@@ -7,8 +7,10 @@ import { operationCount } from "../../../../support/operationCount";
 import { Random } from "../../../../support/random";
 
 const OPERATIONS = operationCount(3_000);
-const [WHOLE, SCALE] = [parseEther("1"), 2n ** 128n];
-const [DAILY, CEILING] = [40n * WHOLE, 3n * WHOLE + 1n];
+const WHOLE = parseEther("1");
+const SCALE = 2n ** 128n;
+const DAILY = 40n * WHOLE;
+const CEILING = 3n * WHOLE + 1n;
 const GAS = { gasLimit: 500_000 };
 const sum = (values: readonly bigint[]): bigint => values.reduce((a, b) => a + b, 0n);
 const min = (...values: bigint[]): bigint => values.reduce((a, b) => (a < b ? a : b));
@@ -84,7 +86,8 @@ describe("ConsumptionMining against a model", () => {
   it("agrees to the wei in two programmes, and never owes more than it has [MINING-1]", async () => {
     const { mining, cos, token: first, other, everybody, operator } = await deployMining();
     for (const token of [first, other]) await mining.create(token, operator, DAILY, CEILING);
-    const [random, seen] = [new Random(20_261_228), new Set<string>()];
+    const random = new Random(20_261_228);
+    const seen = new Set<string>();
     let now = BigInt(await time.latest());
     now += DAY - (now % DAY);
     const campaigns = [first, other].map((token) => {
@@ -96,13 +99,13 @@ describe("ConsumptionMining against a model", () => {
       const toMidnight = DAY - (now % DAY);
       const jumps = [toMidnight, toMidnight + DAY - 1n, toMidnight + DAY, 9n * DAY];
       now += random.below(12) === 0 ? random.pick(jumps) : BigInt(1 + random.below(5_000));
-      const [campaign, kind, who, whom] = [
-        random.pick(campaigns),
-        random.pick(KINDS),
-        random.below(5),
-        random.below(5),
-      ];
-      const [{ token }, model, sender] = [campaign, structuredClone(campaign.model), everybody[who]!];
+      const campaign = random.pick(campaigns);
+      const kind = random.pick(KINDS);
+      const who = random.below(5);
+      const whom = random.below(5);
+      const { token } = campaign;
+      const model = structuredClone(campaign.model);
+      const sender = everybody[who]!;
       const own = model.accounts[who]!;
       const some = BigInt(1 + random.below(3_000)) * random.pick([1n, WHOLE + 7n, WHOLE + 7n]);
       const amount = (kind === "unlock" && random.below(3) > 0 && own.locked) || some;
@@ -112,8 +115,12 @@ describe("ConsumptionMining against a model", () => {
       const expected = RULES[kind](model, own, amount, model.accounts[whom]!);
       if (expected === undefined) campaign.model = model;
       const args = {
-        ...{ pay: [everybody[whom], amount, toBeHex(0, 16)], fund: [amount / 30n, amount] },
-        ...{ lock: [amount], unlock: [amount, false], claim: [false], collect: [] },
+        pay: [everybody[whom], amount, toBeHex(0, 16)],
+        fund: [amount / 30n, amount],
+        lock: [amount],
+        unlock: [amount, false],
+        claim: [false],
+        collect: [],
       }[kind];
       await time.setNextBlockTimestamp(now);
       const send = () => mining.connect(sender).getFunction(kind as string)(token, ...args, GAS);
@@ -125,8 +132,9 @@ describe("ConsumptionMining against a model", () => {
       settle(view, viewed, now);
       const read = await mining.settle.staticCall(token, everybody[whom]!);
       for (const key of ["unmined", "reserve", "stream"] as const) expect(read.campaign[key], key).to.equal(view[key]);
-      for (const key of ["points", "mined", "locked", "earned"] as const)
+      for (const key of ["points", "mined", "locked", "earned"] as const) {
         expect(read.account[key], key).to.equal(viewed[key]);
+      }
       const owed = sum(campaigns.map((each) => cosOwed(each.model)));
       expect((await cos.balanceOf(mining)) - owed).to.be.within(0, 5 * step);
       expect((await token.balanceOf(mining)) - tokensOwed(campaign.model)).to.be.within(0, 5 * step);

@@ -17,8 +17,9 @@ async function main(sqlite: string): Promise<void> {
         () => true,
         () => false,
       ))
-    )
+    ) {
       checks += 1;
+    }
     await store.close();
     lock?.release();
     process.stdout.write(JSON.stringify({ checks }));

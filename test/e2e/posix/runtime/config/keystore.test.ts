@@ -8,7 +8,8 @@ import { temporaryFolder } from "../../../../support/temporaryFolder";
 describe("relayer keystore", () => {
   it("warns of files that others may read", async () => {
     const directory = temporaryFolder("relayer-keys-");
-    const [keystore, passwordFile] = [join(directory, "signer.json"), join(directory, "password")];
+    const keystore = join(directory, "signer.json");
+    const passwordFile = join(directory, "password");
     await writeFile(passwordFile, "correct horse\n");
     await writeKeystore(keystore, id("a key"), "correct horse", { light: true });
     await chmod(keystore, 0o644);

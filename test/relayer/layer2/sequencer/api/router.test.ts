@@ -31,8 +31,9 @@ describe("The sequencer's router", () => {
   });
 
   it("parses JSON that is sent as JSON or as plain text, and passes binary bodies on", async () => {
-    for (const type of ["application/json", "Application/JSON; charset=utf-8", "text/plain;charset=UTF-8"])
+    for (const type of ["application/json", "Application/JSON; charset=utf-8", "text/plain;charset=UTF-8"]) {
       expect(await ask("POST", "/echo", type, "[1]")).to.deep.equal({ status: 200, body: [1] });
+    }
     expect(await ask("POST", "/echo", "application/octet-stream", "a")).to.deep.equal({ status: 200, bytes: [97] });
   });
 
@@ -44,8 +45,9 @@ describe("The sequencer's router", () => {
   });
 
   it("finds no route for an unknown path, another method or a malformed URL", async () => {
-    for (const url of ["/unknown", "/echo", "/leaves/%zz", `/leaves/${"1".repeat(200)}`])
+    for (const url of ["/unknown", "/echo", "/leaves/%zz", `/leaves/${"1".repeat(200)}`]) {
       expect(await ask("GET", url)).to.include({ status: 404, error: "NOT_FOUND" });
+    }
   });
 
   it("sends the details of an HTTP error, and only logs those of any other error", async () => {

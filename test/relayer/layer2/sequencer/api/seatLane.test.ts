@@ -40,7 +40,8 @@ describe("A move that is not in the log yet", () => {
     it(
       `is ${isStored ? "shown once the write succeeds" : "not shown if the lease lapses"} [SEQ-1]`,
       withSeats(async (seats) => {
-        const [{ sequencer }, { index }] = [seats.scene, seats.session];
+        const { sequencer } = seats.scene;
+        const { index } = seats.session;
         const { socket, received, ask } = await connect(seats, await seats.tokenOf(1));
         const move = await moveOf(seats, 0, Uint8Array.of(4));
         const before = sequencer.state?.leaf(index);
@@ -72,7 +73,8 @@ describe("A move that is not in the log yet", () => {
   it(
     "is pushed to a subscriber only once the write succeeds [SEQ-1]",
     withSeats(async (seats) => {
-      const [{ sequencer }, { index }] = [seats.scene, seats.session];
+      const { sequencer } = seats.scene;
+      const { index } = seats.session;
       const { socket, received, ask } = await connect(seats, await seats.tokenOf(1));
       await ask({ subscribe: { sessions: [index] } });
       const move = await moveOf(seats, 0, Uint8Array.of(4));
@@ -150,7 +152,8 @@ describe("The seat lane", () => {
   it(
     "serves a token for its own table and moves, and for nothing else [SEAT-1]",
     withSeats(async (seats) => {
-      const [token, other] = [await seats.tokenOf(0), await seats.open()];
+      const token = await seats.tokenOf(0);
+      const other = await seats.open();
       await seats.join(1, other);
       const own = await moveOf(seats, 0, Uint8Array.of(4));
       const foreign = [
@@ -169,10 +172,12 @@ describe("The seat lane", () => {
       for (const path of paths) expect((await seats.send(path, token)).status, path).to.equal(403);
       expect((await seats.send(`/rollup/sessions/${seats.session.index}?token=${token}`)).status).to.equal(200);
       const { ask } = await connect(seats, token);
-      for (const submit of [...foreign.map((each) => [each]), [own, own]])
+      for (const submit of [...foreign.map((each) => [each]), [own, own]]) {
         expect(await ask({ submit })).to.include({ error: "WRONG_SEAT" });
-      for (const subscribe of [{ sessions: [other.index] }, { batches: true }, { owners: [walletOf(0).address] }])
+      }
+      for (const subscribe of [{ sessions: [other.index] }, { batches: true }, { owners: [walletOf(0).address] }]) {
         expect(await ask({ subscribe })).to.include({ error: "WRONG_SEAT" });
+      }
       const accepted = await seats.send(SUBMIT, token, { transactions: [own] });
       expect(await accepted.json()).to.have.nested.property("results[0].status");
       expect((await seats.send(SUBMIT, token, { transactions: [foreign[0]] })).status).to.equal(403);
@@ -206,7 +211,8 @@ describe("The seat lane", () => {
       const { index, opening } = seats.session;
       const past = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);
       const expiring = seats.tokens.issue(seatSubject(index, opening, getBytes(walletOf(0).address)), 60);
-      const [seatless, expired] = [await connect(seats, past), await connect(seats, expiring)];
+      const seatless = await connect(seats, past);
+      const expired = await connect(seats, expiring);
       for (const { socket } of [seatless, expired]) {
         socket.send(JSON.stringify({ id: 0, subscribe: { sessions: [index] } }));
         await once(socket, "close");
@@ -220,8 +226,9 @@ describe("The seat lane", () => {
     "lets the probe call only its own route",
     withSeats(async (seats) => {
       const probe = seats.tokens.issue("seat:probe", 60);
-      for (const path of ["/rollup", `/rollup/sessions/${seats.session.index}`, "/rollup/sessions/NaN"])
+      for (const path of ["/rollup", `/rollup/sessions/${seats.session.index}`, "/rollup/sessions/NaN"]) {
         expect((await seats.send(path, probe)).status, path).to.equal(403);
+      }
       expect((await seats.send(SEATS_PATH, probe, {})).status).to.equal(403);
       expect(await (await connect(seats, probe)).ask({ subscribe: {} })).to.include({ error: "WRONG_SEAT" });
       await seats.send("/rollup/ping", probe);
@@ -232,15 +239,17 @@ describe("The seat lane", () => {
   it(
     "takes a move while the same address and the opponent use up every limit that they can reach [SEAT-2]",
     withSeats(async (seats) => {
-      const [victim, opponent] = [await seats.tokenOf(0), await seats.tokenOf(1)];
+      const victim = await seats.tokenOf(0);
+      const opponent = await seats.tokenOf(1);
       const path = `/rollup/sessions/${seats.session.index}`;
       let release = (): void => undefined;
       [seats.forwarded, seats.caughtUp] = [0, new Promise((resolve) => (release = resolve))];
       const flood = Array.from({ length: 40 }, () => seats.send(path));
       await Promise.all(Array.from({ length: 64 }, () => connect(seats)));
       await Promise.all(Array.from({ length: 4 }, () => connect(seats, opponent)));
-      for (const token of ["", opponent])
+      for (const token of ["", opponent]) {
         expect((await once((await connect(seats, token)).socket, "close"))[0]).to.equal(1_013);
+      }
       expect(seats.forwarded).to.be.at.most(16);
       // Each check sends many requests, because the limit refills between two checks.
       await until("the opponent is rate-limited", async () => {

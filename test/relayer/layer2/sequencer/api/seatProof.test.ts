@@ -55,8 +55,9 @@ describe("The receipt for taking a seat", () => {
       const { signed, proofBy } = await signedJoin(seats);
       const forOtherTransaction = await signTextAs(1, seatProofText(keccak256("0x")));
       const ownSignature = hexlify(signed.subarray(-64));
-      for (const proof of [undefined, await proofBy(2), forOtherTransaction, ownSignature])
+      for (const proof of [undefined, await proofBy(2), forOtherTransaction, ownSignature]) {
         expect(await submit(seats.origin, signed, proof)).to.not.have.property("seat");
+      }
     }),
   );
 

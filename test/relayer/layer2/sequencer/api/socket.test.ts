@@ -189,14 +189,18 @@ describe("socket of layer 2", () => {
 
   it("encodes a receipt once, for those alone who subscribed to it", async () => {
     const [first, second, idle] = await Promise.all([open(SOCKET.path), open(SOCKET.path), open(SOCKET.path)]);
-    const [asked, other] = [randomBytes(32), randomBytes(32)];
+    const asked = randomBytes(32);
+    const other = randomBytes(32);
     for (const socket of [first, second]) {
       const transactions = [hexlify(asked)];
       expect(await ask(socket, { id: 1, subscribe: { transactions } })).to.deep.equal({ id: 1, subscribed: 1 });
     }
     const encoded: Uint8Array[] = [];
     const receiptOf = (hash: Uint8Array): Receipt => ({
-      ...{ hash, kind: "Transfer", place: { batch: 1n, segment: 0, position: 0 }, nonce: 0n },
+      hash,
+      kind: "Transfer",
+      place: { batch: 1n, segment: 0, position: 0 },
+      nonce: 0n,
       // Read for each JSON of a receipt.
       get leaves() {
         encoded.push(hash);

@@ -104,8 +104,11 @@ describe("what the sequencer shows of its state", () => {
       return { ...FREE_SEAT, balance: append({ kind: "Balance", account, asset: 0, amount: 0n }) };
     };
     const ownerOf = (who: number): string => hexlify(player(who).address);
-    const [ada, bob, bot] = [1, 2, 3];
-    const [heist, dice] = [append(gameLeaf(1)), append({ ...gameLeaf(1), gameId: 2n })];
+    const ada = 1;
+    const bob = 2;
+    const bot = 3;
+    const heist = append(gameLeaf(1));
+    const dice = append({ ...gameLeaf(1), gameId: 2n });
     const put = (at: number, after: Leaf | undefined): number => {
       const before = leaves[at];
       leaves[at] = after;
@@ -119,7 +122,8 @@ describe("what the sequencer shows of its state", () => {
       const { players, games } = await activity();
       return [players, ...games.map((game) => `${game.gameId}: ${game.players}`)];
     };
-    const [first, second] = [add(table(heist, ada, bot)), add(table(dice, ada, bot))];
+    const first = add(table(heist, ada, bot));
+    const second = add(table(dice, ada, bot));
     const full = table(heist, bob, ada);
     const third = add({ ...full, joined: 1, phase: WAITING });
     expect(await counts()).to.deep.equal([1, "1: 1", "2: 1"]);
@@ -138,7 +142,8 @@ describe("what the sequencer shows of its state", () => {
   });
 
   it("lists an account first, and under its key, while it has one", () => {
-    const [key, last] = [player(5).address, own.account - 2];
+    const key = player(5).address;
+    const last = own.account - 2;
     const granted = { address: key, expiry: 9n, scope: 1, gameId: 0n, asset: 0, budget: 0n, nonce: 0n };
     const lists = () => [index.mainAccountsOf(VICTIM, 1), index.accountsOfKey(key, { after: 0, limit: 9 })];
     change(last, { keys: [granted] });

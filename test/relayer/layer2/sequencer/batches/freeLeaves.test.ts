@@ -7,7 +7,8 @@ import { OPEN_TABLE } from "../../../../support/layer2/ledger";
 import { MemoryChain, crypto, fund, newDirectory, now, signed, start } from "../../../../support/layer2/sequencer";
 import { until } from "../../../../support/until";
 
-const [GAME, SESSION] = [3, 4];
+const GAME = 3;
+const SESSION = 4;
 const TERMS = { stake: 1n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
 const OPEN: Transaction = {
   kind: "SessionOpen",
@@ -20,7 +21,8 @@ const OPEN: Transaction = {
 
 describe("the leaf of a new session", () => {
   it("is the sequencer's choice, and stays with its receipt when the log is executed again, unless it is taken", async () => {
-    const [chain, directory] = [new MemoryChain(), newDirectory()];
+    const chain = new MemoryChain();
+    const directory = newDirectory();
     fund(chain, 1);
     chain.enqueue({ kind: "ListGame", gameId: 1n, rules: new Uint8Array(20), asset: 0, rakeBps: 0, callGas: 10_000 });
     let skipped = 0;

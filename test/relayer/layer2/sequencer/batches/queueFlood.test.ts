@@ -50,7 +50,8 @@ describe("a sequencer whose queue is flooded", () => {
 
   it("keeps tables moving when the clock is used up, and gives the queue half of it", async () => {
     const session = await flooded(2_000, true);
-    const [seconds, stakers] = [90, await scene.table(1, 1)];
+    const seconds = 90;
+    const stakers = await scene.table(1, 1);
     const codes: string[] = [];
     for (let second = 0; second < seconds; second += 2) {
       if (second % 30 === 0) codes.push(await scene.move(0, session));

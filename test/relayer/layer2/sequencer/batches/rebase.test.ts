@@ -36,7 +36,8 @@ function funded(): MemoryChain {
 
 describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   it("goes on from its log, with receipts, at the same root [SEQ-4]", async () => {
-    const [chain, directory] = [funded(), newDirectory()];
+    const chain = funded();
+    const directory = newDirectory();
     const first = await begin(directory, chain, { send: false });
     const bytes = [0n, 1n, 2n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
     const results = await first.sequencer.intake.submit(SOURCE, bytes);
@@ -141,7 +142,8 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   });
 
   it("tells in its receipt that a transaction does not apply any more on another clock [SEQ-2]", async () => {
-    const [chain, directory] = [funded(), newDirectory()];
+    const chain = funded();
+    const directory = newDirectory();
     const first = await begin(directory, chain, { send: false });
     const key = player(7).address;
     const grant = {
@@ -149,7 +151,11 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       account: accountOf(0),
       key,
       expiry: chain.time + 500n,
-      ...{ slot: 1, scope: 1, gameId: 0n, asset: 0, budget: 9n },
+      slot: 1,
+      scope: 1,
+      gameId: 0n,
+      asset: 0,
+      budget: 9n,
     } as const;
     const submit = (...bytes: readonly Uint8Array[]) => first.sequencer.intake.submit(SOURCE, bytes);
     await submit(signed(grant, 0, 0n));
@@ -174,7 +180,8 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       signed(transaction, who, nonce, { committedLeaf: (index) => sequencer.state?.leaf(index) });
 
     it("a payment, where another's balance came between", async () => {
-      const [chain, directory] = [funded(), newDirectory()];
+      const chain = funded();
+      const directory = newDirectory();
       const first = await begin(directory, chain, { send: false });
       const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(5).address, amount: 10n } as const;
       await first.sequencer.intake.submit(SOURCE, [signedNow(first, toNew, 0, 0n)]);
@@ -193,7 +200,8 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
 
     it("a payment that waits in the intake, whose signature is being verified", async () => {
       const chain = funded();
-      let [isVerifying, callRules] = [false, (): void => undefined];
+      let isVerifying = false;
+      let callRules = (): void => undefined;
       const checking = new Promise<void>((resolve) => (callRules = resolve));
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
@@ -226,8 +234,10 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
 
     for (const stake of [1n, 1_000_000n]) {
       it(`a player who joins, where another's session for ${stake} came between`, async () => {
-        const [chain, directory] = [funded(), newDirectory()];
-        const [game, session] = [7, 8];
+        const chain = funded();
+        const directory = newDirectory();
+        const game = 7;
+        const session = 8;
         listGame(chain);
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
@@ -304,7 +314,8 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
   });
 
   it("goes on where another's batch in the place of its own is undone before it is final", async () => {
-    const [chain, elsewhere] = [funded(), funded()];
+    const chain = funded();
+    const elsewhere = funded();
     fund(elsewhere, 1);
     const other = await begin(newDirectory(), elsewhere);
     await until("the other sequencer posts a batch", () => elsewhere.latest.sealed !== undefined);

@@ -28,8 +28,10 @@ import {
 } from "../../../../support/layer2/sequencer";
 import { until } from "../../../../support/until";
 
-const [STAKER, FREE] = [0, 1];
-const [GAME, SESSION] = [5, 6];
+const STAKER = 0;
+const FREE = 1;
+const GAME = 5;
+const SESSION = 6;
 const EXIT = { receiver: player(FREE).address, fee: 0n, fillDeadline: 0n };
 /** A window of 30 seconds, and a call of the game takes one: 15 calls are saved up. */
 const TERMS = {
@@ -65,7 +67,10 @@ describe("The sequencer under layer 1's clocks", () => {
       work: chain.terms,
       clock: { ...systemClock, monotonic: () => systemClock.monotonic() + 1_000 * Number(chain.ahead) },
       limits: { ...OPTIONS.limits, ...workLimits(chain.terms), gasMargin: false, ageMs: 10, ageBehindMs: 10 },
-      ...{ callRules, pollMs: 2, maxUnposted: 64, checkpointBytes: 1 },
+      callRules,
+      pollMs: 2,
+      maxUnposted: 64,
+      checkpointBytes: 1,
       // No quota binds.
       quotas: { ...OPTIONS.quotas, burstSeconds: 3_600 },
       stakes: stakesOf({ [STAKER]: 1 }),

@@ -35,7 +35,8 @@ describe("charging at the sequencer's intake", () => {
   }
 
   it("executes few heavy moves of each free client, and a paid transfer before the second one", async () => {
-    const [attackers, staked] = [6, 6];
+    const attackers = 6;
+    const staked = 6;
     const order: string[] = [];
     scene = await SequencerScene.open(
       attackers + 1,
@@ -43,8 +44,9 @@ describe("charging at the sequencer's intake", () => {
         stakes: stakesOf({ [staked]: 0.01 }),
         callRules: (call, meter) => {
           const balance = scene.leaf(balanceOf(staked));
-          if (call.call === "play")
+          if (call.call === "play") {
             order.push(balance?.kind === "Balance" && balance.amount < 1_000_000n ? "after" : "before");
+          }
           return burning(call, meter);
         },
       },
@@ -134,7 +136,10 @@ describe("charging at the sequencer's intake", () => {
   });
 
   it("serves stakers, borrowers and a staking developer's players alone once posting has used its daily gas", async () => {
-    const [free, staker, borrower, developer] = [0, 1, 2, 3];
+    const free = 0;
+    const staker = 1;
+    const borrower = 2;
+    const developer = 3;
     scene = await SequencerScene.open(3, { stakes: stakesOf({ [staker]: 0.01, [developer]: 0.01 }, developer) });
     await exceedDailyGas();
     expect([await scene.pay(free), await scene.pay(staker), await scene.pay(borrower)]).to.deep.equal([
@@ -162,7 +167,8 @@ describe("charging at the sequencer's intake", () => {
   });
 
   it("takes a seat's move in each half turn, whatever others send [SEQ-5]", async () => {
-    const [victim, thieves] = [0, [1, 2, 3]];
+    const victim = 0;
+    const thieves = [1, 2, 3];
     // The free half is used up after a few moves, and twenty transactions fill the memory.
     const options = {
       quotas: { ...DEFAULTS.quotas, signerPercent: 20, burstSeconds: 1 },

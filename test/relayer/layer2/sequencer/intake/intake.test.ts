@@ -18,7 +18,12 @@ function intakeOf(account: () => LeafOf<"Account">, recover: IntakeDeps["recover
   const state = { leaf, reservations: new Reservations(leaf, rates) };
   const intake = new Intake({
     inFlight: { track: (result) => result },
-    ...{ crypto, digests, mempool, rates, searches: allows, recoveries: allows },
+    crypto,
+    digests,
+    mempool,
+    rates,
+    searches: allows,
+    recoveries: allows,
     signers: new KnownSigners(crypto),
     recovery: { recover },
     quotas: new Quotas(OPTIONS.quotas, { monotonic: () => 0 }),

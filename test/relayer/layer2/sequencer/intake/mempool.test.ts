@@ -6,7 +6,11 @@ interface Item extends Waiting {
 }
 
 const item = (line: string, name: string, change: Partial<Item> = {}): Item => ({
-  ...{ line, name, favoured: false, units: 1, bytesHeld: 10 },
+  line,
+  name,
+  favoured: false,
+  units: 1,
+  bytesHeld: 10,
   ...change,
 });
 

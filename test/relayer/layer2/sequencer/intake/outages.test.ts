@@ -29,7 +29,8 @@ describe("the probe's results", () => {
 describe("the grace period", () => {
   /** Returns the second in which a player who never moves is timed out, if that happens within a day. */
   async function timedOutAt(moveSeconds: number, each: (second: number, timeouts: Timeouts) => boolean) {
-    let [second, at] = [0, undefined as number | undefined];
+    let second = 0;
+    let at = undefined as number | undefined;
     const session = { ...runningSession(10_000), moveSeconds, deadline: BigInt(moveSeconds) };
     const clock = { now: () => 1_000 * second, monotonic: () => 1_000 * second };
     const timeouts = new Timeouts((index) => (index === 1 ? session : gameLeaf(index)), clock, 1);

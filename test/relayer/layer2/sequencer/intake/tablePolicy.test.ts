@@ -30,7 +30,8 @@ describe("a sequencer's conditions for a seat", () => {
   it("allow only free tables if wagers are off, however the table was opened", async () => {
     await scene.stop();
     scene = await SequencerScene.open(2, { wagers: false }, 1_000_000);
-    const [wagered, session] = [{ moveSeconds: 3_600, stake: 1n }, scene.game + 1];
+    const wagered = { moveSeconds: 3_600, stake: 1n };
+    const session = scene.game + 1;
     const body = encodeTransaction(scene.opening(0, wagered));
     scene.chain.enqueue({ kind: "Forced", sender: player(0).address, body });
     await scene.reaches(session, { kind: "Session" });

@@ -35,7 +35,8 @@ async function round(
 ): Promise<readonly string[]> {
   const sent: string[] = [];
   await timeouts.round(headerAt(now), async (transaction) => {
-    const [{ kind }, hash] = [transaction, NOTHING];
+    const { kind } = transaction;
+    const hash = NOTHING;
     sent.push(Object.values(transaction).join(" "));
     meanwhile();
     if (kind === "SessionSettle") return { hash, rejected: rejected(rejection) };
@@ -53,8 +54,9 @@ describe("the sequencer's own time-outs", () => {
   it("come after the deadline, and once for each player where the rules never end", async () => {
     const timeouts = await overdue(10_000);
     expect(await round(timeouts, DEADLINE)).to.deep.equal([]);
-    for (const expected of [ending(1), ending(1), []])
+    for (const expected of [ending(1), ending(1), []]) {
       expect(await round(timeouts, DEADLINE + 1n)).to.deep.equal(expected);
+    }
   });
 
   it("serve cheap games first, and one of the heaviest in a round", async () => {
@@ -143,8 +145,9 @@ describeOnBothLogs("tables at a sequencer", () => {
     expect([await scene.move(0, session), await scene.pay(1)]).to.deep.equal(["taken", "taken"]);
     await scene.stop();
     const body = encodeTransaction(timeOut(scene.game));
-    for (let i = 0; i <= 2 * OPTIONS.limits.entries; i++)
+    for (let i = 0; i <= 2 * OPTIONS.limits.entries; i++) {
       scene.chain.enqueue({ kind: "Forced", sender: player(1).address, body });
+    }
     scene.jump(900);
     await scene.start();
     await scene.pass(30);

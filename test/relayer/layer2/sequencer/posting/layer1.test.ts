@@ -91,7 +91,8 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       return entries.map((entry) => entry.at(-1)!);
     };
     // An entry's last byte is the last one of its amount.
-    const [first, third] = [Number(FUNDS & 255n), 5];
+    const first = Number(FUNDS & 255n);
+    const third = 5;
     expect(await entriesFrom(0n, 9)).to.deep.equal([first, first, third]);
     expect(await entriesFrom(0n, 2)).to.deep.equal([first, first]);
     expect(await entriesFrom(2n, 9)).to.deep.equal([third]);

@@ -135,7 +135,8 @@ describe("a batch on its way to layer 1", () => {
   });
 
   it("goes the way that it fits where its log is from before the mode was changed", async () => {
-    const [toBlobs, toCalldata] = [new Bench("blobs"), new Bench("calldata")];
+    const toBlobs = new Bench("blobs");
+    const toCalldata = new Bench("calldata");
     await toBlobs.post(sealed(segment(MAX_BLOB_BODY)));
     expect(toBlobs.way).to.equal("blobs");
     await toBlobs.post(sealed(segment(MAX_BLOB_BODY + 1)));
@@ -174,7 +175,8 @@ describe("a batch on its way to layer 1", () => {
 
   it("has its blobs proven ahead where the one before it went by blobs as the cheaper way", async () => {
     const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, maxBlobGas: 1_000n });
-    const [first, second] = [numbered(7n, segment(10)), numbered(8n, segment(10))];
+    const first = numbered(7n, segment(10));
+    const second = numbered(8n, segment(10));
     bench.prepare(first);
     expect(bench.proven).to.equal(0);
     await bench.post(first);

@@ -52,7 +52,8 @@ describe("quotas", () => {
   });
 
   it("give 1 % of the stake 1 % of the staked half of the clock, while nothing is free", () => {
-    const [small, large] = [stranger({ own: [stake(1)] }), stranger({ own: [stake(99)] })];
+    const small = stranger({ own: [stake(1)] });
+    const large = stranger({ own: [stake(99)] });
     /** Two seconds in which all send more than they may. */
     const flood = () => {
       time += 2_000;
@@ -80,7 +81,8 @@ describe("quotas", () => {
   it("charge a refused transaction to its signer and its address, and to nothing that is shared [SEQ-5]", () => {
     const game = { id: 7n, quotas: [stake(1)] };
     for (const more of [{}, { game }, { own: [stake(2)] }]) paidBy(1_000, () => stranger(more), false);
-    const [one, staker] = [stranger({ game }), stranger({ own: [stake(2)] })];
+    const one = stranger({ game });
+    const staker = stranger({ own: [stake(2)] });
     expect(paidBy(100, () => one, false)).to.deep.equal({ game: 20, nobody: 80 });
     expect(paidBy(100, () => staker, false)).to.deep.equal({ stake: 41, nobody: 59 });
     expect(paidBy(600, stranger)).to.include({ free: 500 });

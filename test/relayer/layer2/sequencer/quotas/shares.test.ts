@@ -12,7 +12,9 @@ import { DEFAULTS } from "../../../../support/layer2/sequencerScene";
 /** An owner has as many thousandths of all stakes as its address says. */
 const staker = (thousandths: number): string => toBeHex(thousandths, 20);
 const shareOf = (owner: string): number => Number(owner) / 1_000;
-const [LENDER, BORROWER, DEVELOPER] = [staker(10), staker(0), staker(2)];
+const LENDER = staker(10);
+const BORROWER = staker(0);
+const DEVELOPER = staker(2);
 const rates = (quotas: readonly Quota[]): readonly number[] => quotas.map(([, perSecond]) => Math.round(perSecond));
 
 describe("shares of stakers", () => {

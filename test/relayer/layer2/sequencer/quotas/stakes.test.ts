@@ -62,8 +62,9 @@ class Chain {
 
   async callAt(_to: string, data: string): Promise<string> {
     const call = COS_STAKING.parseTransaction({ data });
-    if (call?.name === "earningPeriodOf")
+    if (call?.name === "earningPeriodOf") {
       return COS_STAKING.dynamic.encodeFunctionResult(call.name, [[toBeHex(call.args[0], 20), 0, 0, 0, 0, 0]]);
+    }
     const total = [...this.staked.values()].reduce((sum, stake) => sum + stake);
     return toBeHex(total, 32);
   }
@@ -173,7 +174,8 @@ describe("the stakes that a sequencer knows", () => {
 
   it("include a game's developer, from the registry behind the rollup's vault", async () => {
     const developer = `0x${"ab".repeat(20)}`;
-    const [coder, { outputs }] = [AbiCoder.defaultAbiCoder(), GAME_REGISTRY.getFunction("gameOf")!];
+    const coder = AbiCoder.defaultAbiCoder();
+    const { outputs } = GAME_REGISTRY.getFunction("gameOf")!;
     const fields = outputs[0]?.components ?? [];
     const game = fields.map((field): unknown =>
       field.name === "developer" ? developer : coder.getDefaultValue([field])[0],

@@ -18,7 +18,8 @@ describe("the state that a sequencer takes from its follower", () => {
     function* batches() {
       yield* [earlier, at];
     }
-    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: batches() } }, new Mutex()];
+    const node = { isCurrent: true, replica: { ledger, at, batches: batches() } };
+    const steps = new Mutex();
     const runner = {
       node,
       between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)),

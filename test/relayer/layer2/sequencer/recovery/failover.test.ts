@@ -93,11 +93,9 @@ describe("sequencers that share a log", () => {
 
   /** Starts a sequencer with its own clock for the lease, and its own view of layer 1, whose methods can fail. */
   async function node(options: StartOptions = {}) {
-    const [leaseClock, clock, outage] = [
-      new PausableClock(),
-      new PausableClock(),
-      { isOn: false, followsHandover: false },
-    ];
+    const leaseClock = new PausableClock();
+    const clock = new PausableClock();
+    const outage = { isOn: false, followsHandover: false };
     const failing = new Set<string | symbol>();
     const unavailable = () => Promise.reject(retriableError("no endpoint responds"));
     const events = options.events ?? [];
@@ -160,10 +158,12 @@ describe("sequencers that share a log", () => {
     });
 
   it("lets a standby take over with every receipt, index and delegation, and post the open batch [SEQ-9]", async () => {
-    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby")];
+    const leader = await nodeAs("leader", SLOW);
+    const standby = await nodeAs("standby");
     const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(77).address, amount: 10n } as const;
     const receipts = [await receiptOf(leader, signed(toNew, 0, 0n)), await receiptOf(leader, payment(1n))];
-    const [lender, borrower] = [hexlify(player(0).address), hexlify(player(1).address)];
+    const lender = hexlify(player(0).address);
+    const borrower = hexlify(player(1).address);
     await leader.sequencer.shares.lend(lender, { borrower, gameId: 0n, shareBps: 100, until: chain.time + 999n });
     await depose(leader, standby);
     expect(receipts.map(({ hash }) => standby.sequencer.receipts.get(hash))).to.deep.equal(receipts);
@@ -174,7 +174,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("does not visit the accounts when it takes over [SEQ-10]", async () => {
-    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const standby = await nodeAs("standby");
     const { hash } = await receiptOf(leader, payment(0n));
     await until("the standby has the receipt", () => standby.sequencer.receipts.get(hash) !== undefined);
     const { bytes, leaf } = Ledger.prototype;
@@ -190,7 +191,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("gives a double spend at a deposed leader status 503, and makes that leader a standby [SEQ-3]", async () => {
-    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby")];
+    const leader = await nodeAs("leader", SLOW);
+    const standby = await nodeAs("standby");
     await depose(leader, standby);
     await receiptOf(standby, payment(0n, 600_000n));
     expect(await statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n, 700_000n)]))).to.equal(503);
@@ -203,7 +205,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("serves nothing from a standby, or from a leader whose lease has lapsed [SEQ-11]", async () => {
-    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const standby = await nodeAs("standby");
     const { hash } = await receiptOf(leader, payment(0n));
     const statuses = async ({ sequencer }: Running): Promise<readonly unknown[]> => {
       const rate = new SubmissionRate(99, 99, systemClock);
@@ -256,7 +259,8 @@ describe("sequencers that share a log", () => {
 
   it("undoes batches that are too old when it takes over, and another standby follows the rewritten log", async () => {
     const leader = await nodeAs("leader", { send: false });
-    const [next, last] = [await nodeAs("standby"), await nodeAs("standby")];
+    const next = await nodeAs("standby");
+    const last = await nodeAs("standby");
     for (const nonce of [0n, 1n]) {
       const { place } = await receiptOf(leader, payment(nonce));
       await until("the payment's batch is sealed", () => leader.sequencer.progress.sealed >= place.batch);
@@ -280,7 +284,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("hands over after 15 seconds without layer 1, but only to a standby that can read it", async () => {
-    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const standby = await nodeAs("standby");
     for (const each of [leader, standby]) each.outage.isOn = true;
     await until("both sequencers notice the outage", () =>
       [leader, standby].every((each) => hasFailed(each, "failover")),
@@ -297,7 +302,8 @@ describe("sequencers that share a log", () => {
 
   for (const method of ["queue", "movesHaltAt"]) {
     it(`hands over after 15 seconds in which only ${method} fails`, async () => {
-      const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+      const leader = await nodeAs("leader");
+      const standby = await nodeAs("standby");
       leader.failing.add(method);
       await until("the leader fails to read the queue", () => hasFailed(leader, "queue"));
       // The former leader replays this short log at once, and could otherwise take the lease again.
@@ -309,7 +315,8 @@ describe("sequencers that share a log", () => {
   }
 
   it("hands over from a recovery that keeps failing, but not from one that is slow", async () => {
-    const [leader, stuck] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const stuck = await nodeAs("standby");
     const work = chain.work.bind(chain);
     let fail: ((error: Error) => void) | undefined;
     await until("the first batch is posted", () => chain.latest.batch.number > 0n);
@@ -331,7 +338,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("replays again if layer 1 has rolled back a batch that the standby no longer has", async () => {
-    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const standby = await nodeAs("standby");
     chain.unsettled = 0;
     for (const nonce of [0n, 1n, 2n, 3n]) {
       const { place } = await receiptOf(leader, payment(nonce));
@@ -353,7 +361,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("leaves a free lease alone while the standby cannot read layer 1", async () => {
-    const [leader, standby] = [await nodeAs("leader"), await nodeAs("standby")];
+    const leader = await nodeAs("leader");
+    const standby = await nodeAs("standby");
     standby.outage.isOn = true;
     await until("the standby reports that it is not ready", () => reportsOf(standby).at(-1)?.isReady === false);
     expect(() => standby.sequencer.requireReady()).to.throw(Error);
@@ -394,7 +403,8 @@ describe("sequencers that share a log", () => {
 
   it("keeps leading and posting when the database restarts during a posting", async () => {
     const leader = await nodeAs("leader");
-    const [store, post] = [await Store.open({ postgres: database.url }), chain.post.bind(chain)];
+    const store = await Store.open({ postgres: database.url });
+    const post = chain.post.bind(chain);
     started.push({ stop: () => store.close() });
     let resume = (): void => undefined;
     const stopped = new Promise<void>((resolve) => (resume = resolve));
@@ -418,7 +428,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("hands its open batch to a ready standby when it is drained", async () => {
-    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    const leader = await nodeAs("leader", SLOW);
+    const standby = await nodeAs("standby", SLOW);
     const { place } = await receiptOf(leader, payment(0n));
     await leader.sequencer.drain(NEVER);
     await leader.ended;
@@ -429,7 +440,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("posts its open batch if the standby is told to stop just after it", async () => {
-    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    const leader = await nodeAs("leader", SLOW);
+    const standby = await nodeAs("standby", SLOW);
     await receiptOf(leader, payment(0n));
     leader.clock.pause();
     const draining = leader.sequencer.drain(NEVER);
@@ -456,7 +468,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("posts its predecessor's open batch if it is told to stop while it takes over", async () => {
-    const [leader, standby] = [await nodeAs("leader", SLOW), await nodeAs("standby", SLOW)];
+    const leader = await nodeAs("leader", SLOW);
+    const standby = await nodeAs("standby", SLOW);
     await receiptOf(leader, payment(0n));
     standby.failing.add("work");
     await leader.stop();
@@ -487,7 +500,8 @@ describe("sequencers that share a log", () => {
     });
 
     it(`stops serving while it drains, and gives up if posting takes too long, with a log in ${log}`, async () => {
-      const [running, late] = [await alone(), new AbortController()];
+      const running = await alone();
+      const late = new AbortController();
       const { place } = await receiptOf(running, payment(0n));
       chain.post = () => Promise.reject(retriableError("no endpoint responds"));
       const draining = running.sequencer.drain(late.signal);
@@ -511,7 +525,8 @@ describe("sequencers that share a log", () => {
   });
 
   it("answers with 503 if it begins to drain while a signature is being verified [SEQ-11]", async () => {
-    let [verifying, verified] = [Promise.resolve(), (): void => undefined];
+    let verifying = Promise.resolve();
+    let verified = (): void => undefined;
     const leader = await nodeAs("leader", { ...SLOW, verifying: () => verifying });
     await receiptOf(leader, payment(0n));
     verifying = new Promise((resolve) => (verified = resolve));

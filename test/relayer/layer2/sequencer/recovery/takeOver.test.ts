@@ -53,7 +53,9 @@ async function stateOf({ sequencer }: Running, chain: MemoryChain): Promise<Stat
  * the account `poster`.
  */
 async function overtaken(poster?: Uint8Array) {
-  const [chain, elsewhere, directory] = [new MemoryChain(), new MemoryChain(), newDirectory()];
+  const chain = new MemoryChain();
+  const elsewhere = new MemoryChain();
+  const directory = newDirectory();
   fund(chain, 3);
   elsewhere.entries.push(...chain.entries);
   const other = await begin(newDirectory(), elsewhere);
@@ -141,7 +143,8 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
   });
 
   it("acknowledges nothing with an empty log once its key has posted, unless a takeover is confirmed [SEQ-3]", async () => {
-    const [chain, directory] = [new MemoryChain(), newDirectory()];
+    const chain = new MemoryChain();
+    const directory = newDirectory();
     fund(chain, 3);
     const first = await begin(newDirectory(), chain);
     await post(first, 0, 3n, 0n);
@@ -228,7 +231,8 @@ describe("a sequencer whose directory is a copy", () => {
   };
 
   async function original() {
-    const [chain, directory] = [new MemoryChain(), newDirectory()];
+    const chain = new MemoryChain();
+    const directory = newDirectory();
     fund(chain, 3);
     const running = await begin(directory, chain);
     await post(running, 0, 3n, 0n);

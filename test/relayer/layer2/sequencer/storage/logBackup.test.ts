@@ -25,7 +25,8 @@ describe("A sequencer's directory", () => {
   it("is backed up without a gap while records and checkpoints are written", async () => {
     const directory = newDirectory();
     const log = await newLog(directory);
-    let [durable, isWriting] = [0, true];
+    let durable = 0;
+    let isWriting = true;
     const writing = (async () => {
       for (; isWriting && durable < 250; durable++) {
         // The checkpoint's batch is the number of the record that follows it, and only the latest one is retained.
@@ -43,8 +44,9 @@ describe("A sequencer's directory", () => {
       const checkpoint = restored.checkpoints[0] as Checkpoint;
       await decodeState(checkpoint.file, await restored.readCheckpoint(checkpoint), crypto);
       let next = Number(checkpoint.batch);
-      for await (const { records } of restored.read(checkpoint))
+      for await (const { records } of restored.read(checkpoint)) {
         for (const record of records) expect(record[0]).to.equal(next++);
+      }
       expect(next).to.be.at.least(atLeast);
       await restored.close();
     }

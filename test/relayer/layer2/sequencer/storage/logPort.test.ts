@@ -98,7 +98,8 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     await restart();
     await session.create(7n, bytesOf("abandoned"));
     expect(await restart()).to.deep.equal(["a"]);
-    const [old, finish] = [log, await session.create(8n, bytesOf("state 8"))];
+    const old = log;
+    const finish = await session.create(8n, bytesOf("state 8"));
     await old.close();
     log = await finish(bytesOf("x"));
     await write(log, "y");

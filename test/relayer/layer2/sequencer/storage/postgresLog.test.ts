@@ -68,7 +68,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   }
 
   it("gives the lease to one session, and to the next one in a new term once it is released [SEQ-3]", async () => {
-    const [first, second] = [await begin(new PostgresLogStore(database.url, scope, systemClock)), await begin()];
+    const first = await begin(new PostgresLogStore(database.url, scope, systemClock));
+    const second = await begin();
     expect([await first.session.acquire(), await first.session.hasStandby()]).to.deep.equal([true, false]);
     expect([await second.session.acquire(), await first.session.hasStandby()]).to.deep.equal([false, true]);
     await first.session.close();
@@ -106,7 +107,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   }
 
   it("confirms no frame that a new leader has missed, although the takeover overlaps the write [SEQ-9]", async () => {
-    const [old, standby] = [await lead(), await begin()];
+    const old = await lead();
+    const standby = await begin();
     await expire(database.url, scope);
     const waiting = async (): Promise<number> => (await query("select from pg_locks where not granted")).length;
     const [isConfirmed, seen] = await asAdmin(database.url, async (client) => {
@@ -133,7 +135,8 @@ describe("the sequencer's log in PostgreSQL", () => {
 
   it("repeats a write whose response was lost, and stores it once [SEQ-9]", async () => {
     const url = new URL(database.url);
-    const [port, losses] = [Number(url.port), { left: 0 }];
+    const port = Number(url.port);
+    const losses = { left: 0 };
     const proxy = createServer((client) => {
       const server = connect(port, url.hostname).on("error", () => client.destroy());
       client.on("error", () => undefined).on("close", () => server.destroy());
@@ -169,7 +172,8 @@ describe("the sequencer's log in PostgreSQL", () => {
     await requireReplica("absent");
     // The setting takes effect a moment later, so frames are written until one of them waits.
     const texts: string[] = [];
-    let [isWaiting, confirmed] = [false, 0];
+    let isWaiting = false;
+    let confirmed = 0;
     const writing = (async () => {
       for (; !isWaiting; confirmed++) await write(log, texts[texts.push(`${confirmed}`) - 1]!);
     })();
@@ -252,7 +256,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   const LAST = "scope = $1 and position = (select max(position) from sequencer_frames where scope = $1)";
 
   it("reports a confirmed frame that the database has lost, in the leader and in a standby", async () => {
-    const [leader, standby] = [await lead("a", "b"), await begin()];
+    const leader = await lead("a", "b");
+    const standby = await begin();
     const lose = async (): Promise<boolean> => (await query(`delete from sequencer_frames where ${LAST}`), true);
     expect(await reasonOf(textsOf(await openLog(standby.session), 0, lose))).to.equal("replaced");
     expect(await reasonOf(write(leader.log, "c"))).to.equal("frames_lost");
@@ -288,7 +293,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   };
   for (const [how, change] of Object.entries(CHANGES)) {
     it(`makes a standby start again, and reports no loss, if the frames that it has read are ${how}`, async () => {
-      const [leader, standby] = [await lead("a"), await begin()];
+      const leader = await lead("a");
+      const standby = await begin();
       const follows = async (): Promise<boolean> => (await change(leader), true);
       expect(await reasonOf(textsOf(await openLog(standby.session), 0, follows))).to.equal("replaced");
       const again = await begin(standby.store);
@@ -297,8 +303,10 @@ describe("the sequencer's log in PostgreSQL", () => {
   }
 
   it("lets a standby continue if only frames that it has passed are pruned", async () => {
-    const [{ log }, standby] = [await lead("a", "b"), await begin()];
-    const [following, steps] = [await openLog(standby.session), [true, false]];
+    const { log } = await lead("a", "b");
+    const standby = await begin();
+    const following = await openLog(standby.session);
+    const steps = [true, false];
     const [first] = following.checkpoints;
     const follows = async (): Promise<boolean> => {
       if (steps.shift() !== true) return false;
@@ -333,7 +341,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   });
 
   it("imports a log in files once, with its checkpoints and delegations", async () => {
-    const [directory, texts] = [newDirectory(), ["a", "b".repeat(300_000), "c"]];
+    const directory = newDirectory();
+    const texts = ["a", "b".repeat(300_000), "c"];
     const files = new FileLogStore(directory, scope);
     const source = await files.begin();
     const original = await createLog(source);

@@ -28,8 +28,9 @@ async function contentOf(
   checkpoint = log.checkpoints[0] as Checkpoint,
 ): Promise<readonly string[]> {
   const found: string[] = [];
-  for await (const { records } of log.read(checkpoint))
+  for await (const { records } of log.read(checkpoint)) {
     found.push(...records.map((each) => Buffer.from(each).toString()));
+  }
   return found;
 }
 
@@ -136,7 +137,8 @@ describe("write-ahead log", () => {
   });
 
   it("takes a frame of another file for none", async () => {
-    const [one, other] = [newDirectory(), newDirectory()];
+    const one = newDirectory();
+    const other = newDirectory();
     await (await logWith(one, ["a"])).close();
     await (await logWith(other, ["b"])).close();
     const head = readFileSync(tailOf(one)).subarray(0, 16);

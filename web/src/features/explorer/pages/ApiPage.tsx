@@ -48,7 +48,8 @@ export function ApiPage() {
 }
 
 function Route({ path, summary, parameters }: Operation & { readonly path: string }) {
-  const [values, reply] = [useSignal<Readonly<Record<string, string>>>({}), useSignal("")];
+  const values = useSignal<Readonly<Record<string, string>>>({});
+  const reply = useSignal("");
   const given = parameters.flatMap((each) => (each.in === "query" && values.value[each.name] ? [each.name] : []));
   const query = new URLSearchParams(given.map((name) => [name, values.value[name] ?? ""]));
   const filled = path.replace(

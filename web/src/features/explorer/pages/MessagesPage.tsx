@@ -53,7 +53,9 @@ export function MessagesPage() {
 function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: string | null }) {
   const { nameOf, chainOf } = useKnown();
   const { source, target, hours, lastDelivery } = lane;
-  const [id, max, epoch] = [`${source}-${target}`, Math.max(1, ...hours), chainOf(target)?.epoch];
+  const id = `${source}-${target}`;
+  const max = Math.max(1, ...hours);
+  const epoch = chainOf(target)?.epoch;
   return (
     <div class="card">
       <h2>

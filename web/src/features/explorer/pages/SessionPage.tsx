@@ -67,8 +67,9 @@ function Frames(game: ToldGame) {
   const chosen = useSignal<number | undefined>(undefined);
   const at = chosen.value ?? frames.length - 1;
   const frame = frames[at];
-  if (frame === undefined)
+  if (frame === undefined) {
     return <p>{t("No moves have been posted yet. They will appear here automatically in a moment.")}</p>;
+  }
   const { event, shares, state } = frame;
   const positions = positionsAt(frames, at, { seat: null, seats: seats.length });
   return (

@@ -82,7 +82,7 @@ function shown(name: string, value: unknown) {
 
 function Signed({ id }: WithId) {
   const query = useApi<Statements>(`/slashings/${id}/statements`, () => undefined);
-  if (query.failure === "UNKNOWN")
+  if (query.failure === "UNKNOWN") {
     return (
       <p>
         {t(
@@ -90,6 +90,7 @@ function Signed({ id }: WithId) {
         )}
       </p>
     );
+  }
   const statements = query.value ?? [];
   const differs = (name: string): boolean => new Set(statements.map(({ content }) => `${content[name]}`)).size > 1;
   return (

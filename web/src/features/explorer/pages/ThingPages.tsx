@@ -138,10 +138,8 @@ function NativeBalances({ id }: WithId) {
   const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
   const { value, failure } = useCachedQuery(`balance ${id}`, read, { topics: [id] });
   if (value === undefined) return failure === undefined && <p class="muted loading">{t("Loading…")}</p>;
-  const [amount, chain] = [
-    roundedAmountOf(`${BigInt(value)}`, nativeTokenOn()),
-    chainName(readyNetwork()?.chainId ?? 0),
-  ];
+  const amount = roundedAmountOf(`${BigInt(value)}`, nativeTokenOn());
+  const chain = chainName(readyNetwork()?.chainId ?? 0);
   return <p class="lead">{t("Balance: {amount} on {chain}", { amount, chain })}</p>;
 }
 

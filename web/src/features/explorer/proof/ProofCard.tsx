@@ -104,10 +104,11 @@ const isOpenToComparison = (verdict: Verdict): boolean =>
 
 function sentenceOf(verdict: Verdict, proven: string): string {
   if (verdict.kind === "true") return proven;
-  if (verdict.kind === "consistent")
+  if (verdict.kind === "consistent") {
     return t(
       "Partly verified: everything is consistent, but it depends on blocks or validators that only the server reported.",
     );
+  }
   if (verdict.kind === "false batch") {
     const start = verdict.isProven
       ? t("This batch is invalid")
@@ -158,7 +159,7 @@ function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
 }
 
 function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, { kind: "start" }> & Comparing) {
-  if (set.isCompared)
+  if (set.isCompared) {
     return (
       <>
         {t("Verification starts from a validator set of {name} that follows from a block hash you confirmed.", {
@@ -166,6 +167,7 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
         })}
       </>
     );
+  }
   const places = PLACES[chainId]?.map((host, at) => (
     <>
       {at > 0 && ", "}

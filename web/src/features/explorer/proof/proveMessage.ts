@@ -184,12 +184,15 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
       value: there.length > 0 ? t("both chains") : source.name,
     }),
   });
-  for (const end of [source, target])
-    if (end.chainId in prover.trust.signers || (end.votes === undefined && !end.hasRegistry))
+  for (const end of [source, target]) {
+    if (end.chainId in prover.trust.signers || (end.votes === undefined && !end.hasRegistry)) {
       await followEpochs(prover, end, Number(header.epoch), members);
+    }
+  }
   const signatures = signed.signatures.map(({ signature }) => signature);
   const digest = headerDigest(header, { chainId: BigInt(target.chainId), gateway: target.gateway });
-  const [count, needed] = [countSigners(members, digest, signatures), quorumOf(members.length)];
+  const count = countSigners(members, digest, signatures);
+  const needed = quorumOf(members.length);
   check(
     count === signatures.length,
     "signatures",
@@ -230,7 +233,7 @@ async function followEpochs(
   const { trust, now, report } = prover;
   const known = trust.signers[chainId];
   if (known !== undefined && isFresh(known, now)) {
-    if (known.epoch > epoch)
+    if (known.epoch > epoch) {
       return report({
         kind: "trusted",
         text: t(
@@ -238,6 +241,7 @@ async function followEpochs(
           { name },
         ),
       });
+    }
     const followed = await followSigners(prover, { chainId: BigInt(chainId), gateway }, known, epoch);
     check(
       followed.signers.join() === signers.join(),
@@ -264,8 +268,9 @@ function proveResult(
 ): void {
   const isDelivered = lane.ackSeq >= seq;
   if (delivered === undefined) {
-    if (isDelivered || status !== "sent" || acknowledged !== undefined)
+    if (isDelivered || status !== "sent" || acknowledged !== undefined) {
       throw new Unavailable(t("The message’s status has changed since this page loaded. Try again."));
+    }
     return report({
       kind: "checked",
       text: t("Storage: {name} had not received the message by block {block} ({value}).", {

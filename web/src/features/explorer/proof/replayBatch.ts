@@ -47,7 +47,8 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     check(isOwn, "subject", t("The server returned data for a different rollup."));
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
-    const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
+    const batch = batchOf(hints.batch);
+    const parent = batchOf(hints.parent);
     await proveStored(prover, { chain, crypto, wordAt }, { hash, batch, parent });
     const witness = {
       leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })),

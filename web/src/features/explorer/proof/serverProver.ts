@@ -28,8 +28,9 @@ export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "s
         );
       } catch (error) {
         const code = error instanceof ServerError ? error.code : "";
-        if (attempt === ATTEMPTS || !["RATE_LIMITED", "BUSY"].includes(code))
+        if (attempt === ATTEMPTS || !["RATE_LIMITED", "BUSY"].includes(code)) {
           throw new Unavailable(sentenceOf(code, body));
+        }
         await pause();
       }
     }

@@ -43,10 +43,11 @@ async function follow(
   const finality = new BscFinality(first, hash, cachedKeys(), schedule);
   const isCompared = isRemembered && known.isCompared;
   let set = { number, hash, time: Number(first.timestamp), isCompared };
-  if (!isFresh(set, now))
+  if (!isFresh(set, now)) {
     throw new Unavailable(
       t("The validator set that the server reported for {name} is more than five days old.", { name }),
     );
+  }
   report({ kind: "start", chainId, name, isRemembered, set });
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
@@ -55,8 +56,9 @@ async function follow(
       const epoch = Number(shown[0].number);
       if (epoch !== finality.nextEpoch) continue;
       const followed = await byLaterVotes(shown, headerAt, (...proof) => finality.follow(...proof));
-      if (finality.epoch === epoch && epoch <= votes.number)
+      if (finality.epoch === epoch && epoch <= votes.number) {
         set = { number: epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
+      }
     }
     report({
       kind: "progress",

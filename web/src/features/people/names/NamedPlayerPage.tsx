@@ -11,7 +11,8 @@ import { Empty, Pending, Skeleton, Title } from "../../../ui/parts";
 
 /** Shows the profile page of the player who owns a name. The owner is read from the chain. */
 export function NamedPlayerPage({ id }: { readonly id: string }) {
-  const [name, site] = [ensName(id.replace("%40", "@")), currentSite.value];
+  const name = ensName(id.replace("%40", "@"));
+  const site = currentSite.value;
   if (name === undefined) return <NoSuchPage />;
   return site === undefined ? <Skeleton /> : <Found site={site} name={name} />;
 }

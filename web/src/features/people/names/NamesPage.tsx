@@ -35,7 +35,8 @@ function Names({ site }: { readonly site: Site }) {
   const user = connectedAccount.value;
   const address = user?.address;
   const typed = useSignal((user && begunPurchase(user)?.label) ?? "");
-  const [settled, text] = [useSignal(typed.value), typed.value];
+  const settled = useSignal(typed.value);
+  const text = typed.value;
   useEffect(() => {
     const timer = setTimeout(() => (settled.value = text), TYPING_MS);
     return () => clearTimeout(timer);
@@ -93,23 +94,28 @@ function Offers({ text, ...offer }: OfferProps & { readonly text: string }) {
 }
 
 function Offer({ site, name, free, shown }: OfferProps & { readonly name: string }) {
-  const [[label = "", domain], user, isWaiting] = [labelsOf(name), connectedAccount.value, useSignal(false)];
+  const [label = "", domain] = labelsOf(name);
+  const user = connectedAccount.value;
+  const isWaiting = useSignal(false);
   const read = () => Promise.all([holderOfName(site, name), priceOf(site, label), likenessOf(site, name)]);
   const query = useCachedQuery(`name ${name}`, read);
   const title = <span translate={false}>{shownName(name)}</span>;
-  if (query.value === undefined)
+  if (query.value === undefined) {
     return (
       <Row
         title={title}
         detail={query.failure ? t("The chain is not responding. Retrying automatically.") : <Skeleton />}
       />
     );
+  }
   const [owner, price, likeness] = query.value;
   if (user && owner === user.address) return <Held user={user} name={name} shown={shown} />;
-  if (owner !== undefined)
+  if (owner !== undefined) {
     return <Row title={title} detail={<a href={`/players/${owner}`}>{t("This name is taken.")}</a>} />;
-  if (domain !== undefined && domain !== free)
+  }
+  if (domain !== undefined && domain !== free) {
     return <Row title={title} detail={t("Only the owner of @{domain} can issue this name.", { domain })} />;
+  }
   const done = t("{name} is yours", { name: shownName(name) });
   const take = async (): Promise<string> => takeFreeName(await requireAccount(), name).then(() => done);
   const buy = async (): Promise<string> => {
@@ -145,7 +151,8 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
 }
 
 function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & { readonly name: string }) {
-  const [text, label] = [shownName(name), t("Set as primary")];
+  const text = shownName(name);
+  const label = t("Set as primary");
   const action = () => showName(user, name, label).then(() => t("Others now see you as {text}", { text }));
   return (
     <Row

@@ -54,7 +54,8 @@ export async function likenessOf({ server }: Site, name: string): Promise<string
   const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
   if (found === undefined) return t("Could not check for look-alike names. Check the spelling carefully.");
   if (found.resembles === undefined) return undefined;
-  const [given, older] = [shownName(name), shownName(found.resembles)];
+  const given = shownName(name);
+  const older = shownName(found.resembles);
   return t("{given} looks like the older name {older}. Check the spelling carefully.", { given, older });
 }
 

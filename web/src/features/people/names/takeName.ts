@@ -58,8 +58,9 @@ export const primaryOf = (site: Site, account: string): Promise<string> => names
 
 async function until(isDone: () => Promise<boolean>): Promise<void> {
   for (let polls = 0; !(await isDone()); polls++) {
-    if (polls === MAX_POLLS)
+    if (polls === MAX_POLLS) {
       throw new UserFacingError("LATE", t("This is taking longer than usual. Check again in a few minutes."));
+    }
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
@@ -71,7 +72,8 @@ async function until(isDone: () => Promise<boolean>): Promise<void> {
  */
 export async function buyName(user: ConnectedAccount, label: string, onWait: () => void): Promise<void> {
   const { site, address, store } = user;
-  const [names, name] = [namesOn(site), shownName(`${label}.cos`)];
+  const names = namesOn(site);
+  const name = shownName(`${label}.cos`);
   const [amount, held, min, max, now] = await Promise.all([
     priceOf(site, label),
     balanceOf(site.cos, address),

@@ -28,7 +28,8 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
 
 /** Returns an inbox entry for each of these Safes whose banner the account sees. */
 export function pendingIn(safes: readonly string[], account: string): Promise<readonly InboxEntry[]> {
-  const [site, notes] = [currentSite.value, notesOf(account)];
+  const site = currentSite.value;
+  const notes = notesOf(account);
   return gather(safes, async (safe) => {
     const waiting = site && (await readWaiting(site, safe));
     const owner = waiting?.owners.find((each) => isSameAddress(each, account));
@@ -44,7 +45,8 @@ export function Banner({ account, safe, known }: BannerProps) {
   const { value: waiting } = useCachedQuery(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
   const scheduledTxs = waiting && warningsOf(waiting, known);
   if (!scheduledTxs || !waiting.owners.includes(account)) return null;
-  const [[first, ...more], title] = [scheduledTxs, titleOf(waiting, account)];
+  const [first, ...more] = scheduledTxs;
+  const title = titleOf(waiting, account);
   return (
     <div class="savings-banner" role="alert">
       <strong>{t("{savings}: pending activity.", { savings: title })}</strong>{" "}

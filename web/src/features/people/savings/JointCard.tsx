@@ -18,7 +18,8 @@ export const CopyLink = ({ path }: { readonly path: string }) => (
  * missing, and a button to sign or execute it.
  */
 export function JointCard({ user, savings, query }: SavingsProps & { readonly query: string }) {
-  const [{ route }, path] = [useLocation(), `/wallet/savings/${savings.safe}`];
+  const { route } = useLocation();
+  const path = `/wallet/savings/${savings.safe}`;
   const joint = useMemo((): Joint | string => {
     try {
       return jointOf(user.site, savings, query);

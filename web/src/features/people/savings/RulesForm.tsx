@@ -31,7 +31,8 @@ interface RulesProps {
 export function RulesForm({ site, of, label, submit }: RulesProps) {
   const { delaySeconds = DAY, idleSeconds = 365 * DAY } = of ?? {};
   const partners = [useTypedAccount(site), useTypedAccount(site), useTypedAccount(site)];
-  const [delay, idle] = [useSignal(`${delaySeconds}`), useSignal(`${idleSeconds}`)];
+  const delay = useSignal(`${delaySeconds}`);
+  const idle = useSignal(`${idleSeconds}`);
   const allowances = useMemo(() => {
     for (const [at, { text }] of partners.entries()) text.value = of?.partners[at] ?? "";
     const all = of?.holdings ?? [{ token: nativeTokenOf(site.home), perDay: ALLOWANCE }];
@@ -43,7 +44,9 @@ export function RulesForm({ site, of, label, submit }: RulesProps) {
     const addresses = (await Promise.all(filled.map((each) => each.resolve()))).map(({ address }) => address);
     await requireKeys(site, addresses);
     return submit({
-      ...{ partners: addresses, delaySeconds: Number(delay.value), idleSeconds: Number(idle.value) },
+      partners: addresses,
+      delaySeconds: Number(delay.value),
+      idleSeconds: Number(idle.value),
       allowances: allowances.map(({ token, typed }) => ({ token, perDay: parseAmountOrZero(typed.value, token) })),
     });
   };

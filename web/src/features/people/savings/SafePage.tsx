@@ -40,7 +40,8 @@ async function read({ site, address }: ConnectedAccount, safe: string) {
 }
 
 function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
-  const [{ site, address }, [, query = ""]] = [user, useLocation().url.split(/[?#]/)];
+  const { site, address } = user;
+  const [, query = ""] = useLocation().url.split(/[?#]/);
   const result = useCachedQuery(`savings ${safe} ${address}`, () => read(user, safe), {
     topics: [safe],
     // Poll, because no event is emitted when a scheduled transaction or a recovery becomes due.
@@ -52,9 +53,11 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
   const ignore = isWatched && (
     <ActionForm label={t("Turn off alerts")} action={async () => note(address, safe, IGNORED)} />
   );
-  if (savings === null)
+  if (savings === null) {
     return <Empty text={t("This address is not a genuine Safe with the savings module.")}>{ignore}</Empty>;
-  const [props, isOwner] = [{ user, savings }, savings.owners.includes(address)];
+  }
+  const props = { user, savings };
+  const isOwner = savings.owners.includes(address);
   return (
     <div class="column savings">
       <Age of={result} source={site.home.name} />
@@ -82,11 +85,12 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
 
 function Accept({ user: { address }, savings, count }: SavingsProps & { readonly count: number }) {
   const accept = async (): Promise<void> => {
-    if (count >= MAX_WATCHED)
+    if (count >= MAX_WATCHED) {
       throw new UserFacingError(
         "TOO_MANY",
         t("You already get alerts for eight savings accounts. Turn off alerts for one first."),
       );
+    }
     note(address, savings.safe, []);
   };
   return (

@@ -38,7 +38,8 @@ async function find({ site, address }: ConnectedAccount) {
 }
 
 function List({ user }: AccountProps) {
-  const [{ site, address }, { route }] = [user, useLocation()];
+  const { site, address } = user;
+  const { route } = useLocation();
   const read = () =>
     find(user).catch((error: unknown) => {
       if (error instanceof UserFacingError && error.code === "NO_SAFE") return error.message;

@@ -11,7 +11,8 @@ export function SavingsWatch({ account }: { readonly account: string }) {
   const { value } = useCachedQuery(`watched ${account}`, async () => {
     const safes = await watchedBy(account);
     if (safes.length === 0) return null;
-    const [{ Banner }, notes] = [await import("./Banner"), notesOf(account)];
+    const { Banner } = await import("./Banner");
+    const notes = notesOf(account);
     return safes.map((safe) => <Banner key={safe} {...{ account, safe }} known={notes[safe] ?? []} />);
   });
   return <>{value}</>;

@@ -53,12 +53,11 @@ function ScheduledTxRow({
   savings,
   scheduledTx,
 }: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
-  const [{ safe, key, owners, now }, { txId, call, dueAt, administers }] = [savings, scheduledTx];
-  const [module, text, terms] = [
-    moduleOf(site),
-    scheduledTxText(site, safe, scheduledTx),
-    scheduledTxTerms(site, scheduledTx),
-  ];
+  const { safe, key, owners, now } = savings;
+  const { txId, call, dueAt, administers } = scheduledTx;
+  const module = moduleOf(site);
+  const text = scheduledTxText(site, safe, scheduledTx);
+  const terms = scheduledTxTerms(site, scheduledTx);
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
   const cancel = { label: t("Cancel transaction {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
   const run = call && {

@@ -52,7 +52,9 @@ function useProposal({ user, savings }: SavingsProps) {
  * has accepted the savings account.
  */
 export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAccepted: boolean }) {
-  const [{ site, address }, { savings }, propose] = [props.user, props, useProposal(props)];
+  const { site, address } = props.user;
+  const { savings } = props;
+  const propose = useProposal(props);
   const isKey = address === savings.key;
   return (
     <>
@@ -90,10 +92,13 @@ function useHolding({ holdings }: Savings) {
 }
 
 function PutIn({ user, savings }: SavingsProps) {
-  const [{ token, field }, typed, { site, address }] = [useHolding(savings), useSignal(""), user];
+  const { token, field } = useHolding(savings);
+  const typed = useSignal("");
+  const { site, address } = user;
   const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
   const action = async (): Promise<string> => {
-    const [amount, to] = [parseAmount(typed.value, token), savings.safe];
+    const amount = parseAmount(typed.value, token);
+    const to = savings.safe;
     await requireFunds({ token, amount, held: await balanceOf(token, address) }, user.fund);
     const label = t("Deposit {amount}", { amount: amountText(amount, token) });
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
@@ -119,20 +124,28 @@ function PutIn({ user, savings }: SavingsProps) {
 
 function timingOf(day: string, every: string, times: string): Timing {
   const notBefore = day === "" ? 0 : Date.parse(`${day}T00:00`) / 1_000;
-  if (!(notBefore >= 0 && notBefore < 2 ** 33))
+  if (!(notBefore >= 0 && notBefore < 2 ** 33)) {
     throw new UserFacingError("BAD_DAY", t("Enter a date in this century."));
+  }
   if (every === "") return { ...ONCE, notBefore };
-  if (!/^[1-9]\d{0,3}$/.test(times.trim()))
+  if (!/^[1-9]\d{0,3}$/.test(times.trim())) {
     throw new UserFacingError("BAD_RUNS", t("Enter a number of payments from 1 to 9999."));
+  }
   return { notBefore, everySeconds: Number(every), runs: Number(times) };
 }
 
 function Pay(props: SavingsProps) {
-  const [{ user, savings }, propose] = [props, useProposal(props)];
-  const [{ token, amount: held, field }, receiver] = [useHolding(savings), useTypedAccount(user.site, user.address)];
-  const [typed, day, every, times] = [useSignal(""), useSignal(""), useSignal(""), useSignal("12")];
+  const { user, savings } = props;
+  const propose = useProposal(props);
+  const { token, amount: held, field } = useHolding(savings);
+  const receiver = useTypedAccount(user.site, user.address);
+  const typed = useSignal("");
+  const day = useSignal("");
+  const every = useSignal("");
+  const times = useSignal("12");
   const action = async (): Promise<string> => {
-    const [account, amount] = [await receiver.resolve(), parseAmount(typed.value, token)];
+    const account = await receiver.resolve();
+    const amount = parseAmount(typed.value, token);
     const timing = timingOf(day.value, every.value, times.value);
     const payment = await paying(user.site, savings, { token, to: account.address, amount }, timing);
     return (await transact(payingTo(user, account), payment)).label;
@@ -169,7 +182,8 @@ function useNewKey({ user: { site } }: SavingsProps, label: string) {
 }
 
 function Stolen(props: SavingsProps) {
-  const [[field, newKey], propose] = [useNewKey(props, t("New key")), useProposal(props)];
+  const [field, newKey] = useNewKey(props, t("New key"));
+  const propose = useProposal(props);
   return (
     <Folded title={t("Replace a stolen key")}>
       <p>
@@ -210,11 +224,13 @@ function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }
 }
 
 function Lost(props: SavingsProps) {
-  const [{ user, savings }, [field, newKey]] = [props, useNewKey(props, t("Account holder’s new address"))];
+  const { user, savings } = props;
+  const [field, newKey] = useNewKey(props, t("Account holder’s new address"));
   const { safe, activeAt, idleSeconds, now, votes } = savings;
   const naming = (newOwner: string) => moduleOf(user.site).call("voteForRecovery", [safe, newOwner]);
   const action = async (): Promise<string> => {
-    const [newOwner, label] = [await newKey(), t("Propose new key")];
+    const newOwner = await newKey();
+    const label = t("Propose new key");
     const effect = t("{partner} proposes {newOwner} as the new key.", { partner: user.address, newOwner });
     return (await transact(user, { label, call: naming(newOwner), terms: { effect } })).label;
   };

@@ -38,13 +38,15 @@ type State = Pick<Savings, "safe" | "key" | "owners" | "threshold" | "delaySecon
  * owners must sign.
  */
 function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change }: Change): Step[] {
-  const [owners, steps] = [[...state.owners], [] as Step[]];
+  const owners = [...state.owners];
+  const steps = [] as Step[];
   const partners = change.partners ?? owners.filter((owner) => owner !== old);
   const add = <Name extends FunctionName<SafeAbi>>(text: string, method: Name, ...args: Args<SafeAbi, Name>): void =>
     void steps.push({ text, to: safe, value: 0n, data: SAFE.encodeFunctionData(method, args) });
   const before = (owner: string): string => owners[owners.indexOf(owner) - 1] ?? SENTINEL;
-  if (new Set([safe, key, ...partners]).size < partners.length + 2 || (key !== old && owners.includes(key)))
+  if (new Set([safe, key, ...partners]).size < partners.length + 2 || (key !== old && owners.includes(key))) {
     throw new UserFacingError("SAME_OWNER", t("The main key and each partner must be different accounts."));
+  }
   if (key !== old) {
     add(t("{key} replaces {old} as the main key.", { key, old }), "swapOwner", before(old), old, key);
     owners[owners.indexOf(old)] = key;
@@ -59,13 +61,14 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
     );
     owners.splice(owners.indexOf(partner), 1);
   }
-  for (const partner of partners.filter((each) => !owners.includes(each)))
+  for (const partner of partners.filter((each) => !owners.includes(each))) {
     add(
       t("{partner} becomes a recovery partner.", { partner }),
       "addOwnerWithThreshold",
       partner,
       owners.unshift(partner),
     );
+  }
   if (state.threshold < state.owners.length) add(t("All owners must sign."), "changeThreshold", owners.length);
   return steps;
 }
@@ -173,14 +176,16 @@ export type Joint = ReturnType<typeof jointOf>;
  */
 export function jointOf(site: Site, savings: Savings, text: string) {
   const query = new URLSearchParams(text);
-  if (query.get("nonce") !== `${savings.nonce}`)
+  if (query.get("nonce") !== `${savings.nonce}`) {
     throw new UserFacingError("OLD_LINK", t("This transaction was already executed or replaced."));
+  }
   const steps = ifValid(() => stepsOf(site, savings, changeIn(site, query)));
-  if (steps === undefined)
+  if (steps === undefined) {
     throw new UserFacingError(
       "BAD_LINK",
       t("This link is invalid or belongs to a different savings account. Ask for a new one."),
     );
+  }
   const transaction = safeTransaction(steps, savings.nonce);
   const hash = TypedDataEncoder.hash(
     { chainId: site.home.chainId, verifyingContract: savings.safe },
@@ -210,13 +215,14 @@ export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<s
   await user.review({ title: t("Sign"), effect: effectOf(steps) });
   const domain = { verifyingContract: savings.safe };
   const own = await signTyped(user, user.site.home, { domain, types: TYPES, message });
-  if (ifValid(() => recoverAddress(hash, own)) !== user.address)
+  if (ifValid(() => recoverAddress(hash, own)) !== user.address) {
     throw new UserFacingError(
       "BAD_SIGNATURE",
       t(
         "This wallet’s signature is not supported here. Let the other owners sign first, then execute the transaction yourself.",
       ),
     );
+  }
   return [unsigned, ...[...signatures.values(), own].map((each) => `signed=${each}`)].join("&");
 }
 

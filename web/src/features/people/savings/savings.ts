@@ -85,7 +85,9 @@ export const safeAt = (site: Site, address: string) => new Contract(site.home, a
  * with the savings module enabled and a main key that is one of its owners.
  */
 export async function readWaiting(site: Site, address: string): Promise<Waiting | null> {
-  const [safe, module, { rpc }] = [getAddress(address), moduleOf(site), site.home];
+  const safe = getAddress(address);
+  const module = moduleOf(site);
+  const { rpc } = site.home;
   const chain = {
     code: (account: string) => rpc("eth_getCode", account, "latest"),
     call: (to: string, data: string) => rpc("eth_call", { to, data }, "latest"),
@@ -151,7 +153,8 @@ async function storedScheduledTx({ home, contracts }: Site, safe: string, txId: 
   const told =
     call && ifValid(() => hashOf(["(address,uint256,bytes,uint256)"], [call.to, call.value, call.data, call.tip]));
   return {
-    ...{ everySeconds: Number(BigInt.asUintN(32, terms >> 40n)), administers: terms >> 104n !== 0n },
+    everySeconds: Number(BigInt.asUintN(32, terms >> 40n)),
+    administers: terms >> 104n !== 0n,
     ...(told === toBeHex(hash, 32) && { call }),
   };
 }

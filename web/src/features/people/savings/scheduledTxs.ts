@@ -40,7 +40,8 @@ export const callOf = ({ token, to, amount }: Payment): SafeCall =>
  * immediately if it fits within today's remaining limit. Any other payment is scheduled.
  */
 export async function paying(site: Site, savings: Savings, payment: Payment, timing = ONCE): Promise<Action> {
-  const [{ safe, holdings, now, delaySeconds }, { token, to, amount }] = [savings, payment];
+  const { safe, holdings, now, delaySeconds } = savings;
+  const { token, to, amount } = payment;
   const { notBefore, everySeconds, runs } = timing;
   const { amount: held, left } = holdings.find((each) => each.token.address === token.address) as Holding;
   const names = { amount: amountText(amount, token), to: shortHex(to) };
@@ -55,7 +56,8 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
     const call = moduleOf(site).call("pay", [safe, token.address, to, amount]);
     return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("Immediately") } };
   }
-  const [call, wanted] = [callOf(payment), TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"))];
+  const call = callOf(payment);
+  const wanted = TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"));
   // Omit the tip if the Safe cannot afford it, because execution would then revert.
   const tip = (holdings[0] as Holding).amount < call.value + wanted ? 0n : wanted;
   return {
@@ -83,7 +85,8 @@ export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<ScheduledTx, "tx
   runs === 1 || everySeconds === 0
     ? momentText(dueAt)
     : t("{runs} payments, {interval} apart, starting {time}", {
-        ...{ time: momentText(dueAt), runs },
+        time: momentText(dueAt),
+        runs,
         interval: durationText(everySeconds),
       });
 
@@ -121,20 +124,23 @@ export function scheduledTxText(
 ): string {
   if (call === undefined && administers !== true) return t("Unknown transaction (the indexer has no details)");
   const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
-  if (removed !== undefined && isSameAddress(call?.to, safe))
+  if (removed !== undefined && isSameAddress(call?.to, safe)) {
     return threshold === 1n
       ? t("Remove partner {partner}, so that the main key alone can take all funds", { partner: who(removed) })
       : t("Remove partner {partner}, so that any {threshold} owners can take all funds", {
           partner: who(removed),
           threshold: `${threshold}`,
         });
+  }
   if (call === undefined || administers === true) return t("Change to the Safe’s settings, which could take all funds");
-  const [nativeToken, value] = [nativeTokenOf(site.home), BigInt(call.value)];
+  const nativeToken = nativeTokenOf(site.home);
+  const value = BigInt(call.value);
   if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, nativeToken), to: who(call.to) });
   const token = site.listedAt(call.to);
   const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
-  if (token !== undefined && to !== undefined && value === 0n)
+  if (token !== undefined && to !== undefined && value === 0n) {
     return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });
+  }
   return t("Unknown call to {to} with {amount}, which could also take tokens", {
     to: who(call.to),
     amount: exactText(value, nativeToken),

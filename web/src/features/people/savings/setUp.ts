@@ -63,11 +63,12 @@ export async function ownSafes(site: Site, key: string) {
  */
 export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
   for (const account of accounts) {
-    if (await isContract(home, account))
+    if (await isContract(home, account)) {
       throw new UserFacingError(
         "NOT_A_KEY",
         t("{account} is a contract. Owners of a savings account must be regular accounts with a key.", { account }),
       );
+    }
   }
 }
 
@@ -81,8 +82,9 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
   const { home } = site;
   await requireKeys(site, [key, ...(change.partners ?? [])]);
   const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
-  if (free === undefined)
+  if (free === undefined) {
     throw new UserFacingError("TOO_MANY", t("This account has reached the maximum number of savings accounts."));
+  }
   const { safe, salt, exists } = free;
   const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
   const steps = stepsOf(site, blank, change);
@@ -93,7 +95,8 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
   };
   const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
 
-  const [label, nativeToken] = [t("Set up savings"), nativeTokenOf(home)];
+  const label = t("Set up savings");
+  const nativeToken = nativeTokenOf(home);
   const wei = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
   await requireGas(user, home, wei);
   const alone = !change.partners?.length && {

@@ -44,12 +44,12 @@ interface BoardFrameProps {
  * the board is loaded again and receives the current position, which includes the seat's secret note.
  */
 export function BoardFrame({ board, position, earlier, names, play, isBot = false, onSummary }: BoardFrameProps) {
-  const [box, framed, latest] = [
-    useRef<HTMLDivElement>(null),
-    useRef<FramedBoard | undefined>(undefined),
-    useRef({ play, onSummary }),
-  ];
-  const [hasEscaped, isLoaded, isPaused] = [useSignal(false), useSignal(false), useKeyboardNeeded()];
+  const box = useRef<HTMLDivElement>(null);
+  const framed = useRef<FramedBoard | undefined>(undefined);
+  const latest = useRef({ play, onSummary });
+  const hasEscaped = useSignal(false);
+  const isLoaded = useSignal(false);
+  const isPaused = useKeyboardNeeded();
   latest.current = { play, onSummary };
   const downloaded = useSignal<{ readonly cid: string; readonly html: Blob } | undefined>(undefined);
   const html = downloaded.value?.cid === board ? downloaded.value.html : undefined;
@@ -61,7 +61,10 @@ export function BoardFrame({ board, position, earlier, names, play, isBot = fals
     framed.current?.close();
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
-      ...{ url: `/boards/${board}${html ? "?loader" : ""}`, html, isBot, language: language() },
+      url: `/boards/${board}${html ? "?loader" : ""}`,
+      html,
+      isBot,
+      language: language(),
       play: async (move) => (latest.current.play === undefined ? "BUSY" : latest.current.play(move)),
       onSummary: (summary) => latest.current.onSummary?.(summary),
       onLoad: () => (isLoaded.value = true),

@@ -31,7 +31,8 @@ export async function downloadBoard(
   signal: AbortSignal,
 ): Promise<Blob> {
   const leaves = leavesOf(new Uint8Array(await fetchBlock(cid, signal)));
-  const [queue, blocks] = [leaves.entries(), [] as ArrayBuffer[]];
+  const queue = leaves.entries();
+  const blocks = [] as ArrayBuffer[];
   let arrived = 0;
   const work = async (): Promise<void> => {
     for (const [at, leaf] of queue) {

@@ -28,7 +28,8 @@ export function useKeyboardNeeded(): boolean | undefined {
       if (document.hasFocus()) interrupted = document.querySelector("dialog[open]");
       update();
     };
-    const [observer, ended] = [new MutationObserver(update), new AbortController()];
+    const observer = new MutationObserver(update);
+    const ended = new AbortController();
     observer.observe(document.body, { subtree: true, childList: true, attributes: true });
     // A style sheet can reveal a field without any change to the document.
     for (const type of ["focusin", "resize"]) addEventListener(type, update, { signal: ended.signal });

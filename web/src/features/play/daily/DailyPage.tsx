@@ -27,16 +27,19 @@ interface GameProps {
 export function DailyPage({ game }: GameProps) {
   const { run, day, player } = useLocation().query;
   if (game.id === 0) return <Starting />;
-  if (!/^[1-9]\d{0,5}$/.test(day ?? "1") || (player !== undefined && !/^0x[0-9a-f]{40}$/.test(player)))
+  if (!/^[1-9]\d{0,5}$/.test(day ?? "1") || (player !== undefined && !/^0x[0-9a-f]{40}$/.test(player))) {
     return <NoSuchPage />;
+  }
   if (run !== undefined) return <PlayRun game={game} />;
-  if (day !== undefined && player !== undefined)
+  if (day !== undefined && player !== undefined) {
     return <WatchRun key={day + player} game={game} day={Number(day)} owner={player} />;
+  }
   return <Overview game={game} day={day} />;
 }
 
 function Overview({ game, day }: GameProps & { readonly day: string | undefined }) {
-  const [query, { name, line }] = [useLeaderboard(game.id, day), localize(game.manifest)];
+  const query = useLeaderboard(game.id, day);
+  const { name, line } = localize(game.manifest);
   const board = query.value;
   if (query.failure === "UNKNOWN") return <NoSuchPage />;
   return (

@@ -37,14 +37,18 @@ function describe(error: unknown): string {
 }
 
 const positionOf = ({ states, moves, score }: Run): Position => ({
-  ...{ seat: 0, seats: 1, note: null, nonce: moves.length },
+  seat: 0,
+  seats: 1,
+  note: null,
+  nonce: moves.length,
   state: bytesToHex(states.at(-1) ?? new Uint8Array()),
   shares: score === undefined ? null : [10_000],
   canPlay: score === undefined,
 });
 
 function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(): void }) {
-  const [started, problem] = [useSignal<Started | undefined>(undefined), useSignal<string | undefined>(undefined)];
+  const started = useSignal<Started | undefined>(undefined);
+  const problem = useSignal<string | undefined>(undefined);
   const fail = (error: unknown): void => void (problem.value = describe(error));
   useEffect(() => {
     // The seed is read for each attempt, because the day may have changed since the page was opened.

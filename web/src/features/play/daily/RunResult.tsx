@@ -18,7 +18,8 @@ interface ResultProps {
 
 /** The result card of a run. Once the run is saved, it shows the player's rank and streak. */
 export function RunResult({ game, day, score, saving, again }: ResultProps) {
-  const [heading, isArmed] = [useRef<HTMLHeadingElement>(null), useArmed()];
+  const heading = useRef<HTMLHeadingElement>(null);
+  const isArmed = useArmed();
   useEffect(() => {
     sound("won");
     if (document.querySelector("dialog[open]") === null) heading.current?.focus();

@@ -49,13 +49,15 @@ async function verify({ game, day, owner }: WatchProps) {
 /** Verifies a published run, and plays it on the game's own board. */
 export function WatchRun(props: WatchProps) {
   const { game, day, owner } = props;
-  const [query, shown] = [useCachedQuery(`run ${game.id} ${day} ${owner}`, () => verify(props)), useSignal(0)];
+  const query = useCachedQuery(`run ${game.id} ${day} ${owner}`, () => verify(props));
+  const shown = useSignal(0);
   // No state has shares, because the stage would then cover the board with a result card.
   const pastOf = (state: Uint8Array): PastState => ({ state: bytesToHex(state), seat: 0, turn: 0n, shares: null });
   const history = useMemo(() => query.value?.states.map(pastOf) ?? [], [query.value]);
   if (query.failure === "UNKNOWN") return <NoSuchPage />;
-  if (query.failure === "DAY_NOT_OVER")
+  if (query.failure === "DAY_NOT_OVER") {
     return <NoSuchPage title={t("This run will be published when the day ends.")} />;
+  }
   if (query.value === undefined) return <Pending of={query} />;
   const { score, isValid } = query.value;
   const verdict = (

@@ -75,7 +75,8 @@ function WithGame({ invitation }: Pick<InvitationProps, "invitation">) {
 
 function Card({ invitation, game }: InvitationProps) {
   const { host, guests, players, settings, state, expires } = invitation;
-  const [me, { name }] = [remembered.value?.address.toLowerCase(), localize(game.manifest)];
+  const me = remembered.value?.address.toLowerCase();
+  const { name } = localize(game.manifest);
   const title =
     me !== host
       ? t("{name} invites you to play {game}", { name: nameOf(host), game: name })
@@ -116,15 +117,17 @@ function Card({ invitation, game }: InvitationProps) {
 
 function Status({ invitation, game, me }: InvitationProps & { readonly me: string | undefined }) {
   const { id, host, guests, players, settings, state, table } = invitation;
-  const [{ isReady, stage, problem }, item] = [useMeeting(invitation), useSignal("0")];
+  const { isReady, stage, problem } = useMeeting(invitation);
+  const item = useSignal("0");
   const offered = useOffered(game, settings.seats)?.map((each) => JSON.stringify(settingsOf(each)));
   const isPlayer = [host, ...guests].some((owner) => owner === me);
   if (stage === "sitting") return <h2 aria-live="polite">{joiningText(stage)}</h2>;
   if (state === "started") return <Closed text={t("This game has started.")} game={game} table={table} />;
   if (state === "cancelled") return <Closed text={t("This invitation was cancelled.")} game={game} />;
   if (players && me && !isPlayer) return <Closed text={t("Someone else has accepted this invitation.")} game={game} />;
-  if (offered?.includes(JSON.stringify(settingsOf(settings))) === false)
+  if (offered?.includes(JSON.stringify(settingsOf(settings))) === false) {
     return <Closed text={t("This invitation is for a table that this site does not support.")} game={game} />;
+  }
   const join = async () => void (await confirmInvitation({ type: "join", id }, settings, BigInt(item.value)));
   const leave = async (): Promise<void> => {
     readiness.value = undefined;
@@ -184,8 +187,9 @@ function Share({ link, game }: { readonly link: string; readonly game: string })
   const isCopied = useSignal(false);
   const share = async (): Promise<void> => {
     // Closing the share dialog is not an error.
-    if (typeof navigator.share === "function")
+    if (typeof navigator.share === "function") {
       return navigator.share({ title: game, url: link }).catch(() => undefined);
+    }
     await navigator.clipboard.writeText(link);
     isCopied.value = true;
   };

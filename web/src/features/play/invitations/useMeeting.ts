@@ -11,8 +11,11 @@ import { INPUT_EVENTS, isPresent } from "../../invitations/presence";
  * at risk, at any other time.
  */
 export function useMeeting(invitation: Invitation) {
-  const [{ id, state }, seeking, isVisible] = [invitation, useSeeking(), useSignal(!document.hidden)];
-  const [activeAt, hasStarted] = [useRef(0), useSignal(false)];
+  const { id, state } = invitation;
+  const seeking = useSeeking();
+  const isVisible = useSignal(!document.hidden);
+  const activeAt = useRef(0);
+  const hasStarted = useSignal(false);
   const ready = readiness.value?.id === id ? readiness.value : undefined;
   const lapse = (): void => void (readiness.value?.id === id && (readiness.value = undefined));
   useEffect(() => {

@@ -19,17 +19,21 @@ import { Waiting } from "./Waiting";
 
 /** Lets the player choose table settings, and then look for an opponent or invite a friend. */
 export function SeatCard({ game }: { readonly game: HostedGame }) {
-  const [{ route }, inviting] = [useLocation(), useAction()];
+  const { route } = useLocation();
+  const inviting = useAction();
   const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
   const seats = useSignal(sizes[0] as string);
   const chosen = useSignal("");
   const item = useSignal("0");
-  const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
+  const offered = useOffered(game, Number(seats.value));
+  const seeking = useSeeking();
+  const waiting = useWaiting(game.id);
   // Preload the table page, because the move clock starts as soon as the last seat is taken.
   useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
   const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? offered?.[0];
   if (seeking.stage !== undefined) return <Waiting game={game} seeking={seeking} />;
-  const [isBusy, problem] = [seeking.isBusy || inviting.isBusy, seeking.problem ?? inviting.problem];
+  const isBusy = seeking.isBusy || inviting.isBusy;
+  const problem = seeking.problem ?? inviting.problem;
   const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
   const seek = (joins: boolean) => (): void => {
     joinedGame.value = joins ? game.id : undefined;

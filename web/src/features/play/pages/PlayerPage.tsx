@@ -22,10 +22,8 @@ export const PlayerPage = ({ id }: { readonly id: string }) =>
   /^0x[0-9a-f]{40}$/i.test(id) ? <Profile owner={id.toLowerCase()} /> : <NoSuchPage />;
 
 function Profile({ owner }: { readonly owner: string }) {
-  const [player, results] = [
-    useApi<Player>(`/players/${owner}`),
-    useApi<Page<GameResult>>(`/players/${owner}/results`).value?.rows,
-  ];
+  const player = useApi<Player>(`/players/${owner}`);
+  const results = useApi<Page<GameResult>>(`/players/${owner}/results`).value?.rows;
   const games = useGames().value;
   const gameName = (gameId: number): string => {
     const game = games?.find(({ id, versions }) => id === gameId || versions?.includes(gameId));

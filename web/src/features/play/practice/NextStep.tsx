@@ -21,8 +21,10 @@ interface NextStepProps {
  * sheet opens by itself only once per browser, after the first win.
  */
 export function NextStep({ hasWon, overviewPath }: NextStepProps) {
-  const [{ run, problem }, left] = [useAction(), useMemo(() => new AbortController(), [])];
-  const [account, isReady] = [remembered.value?.address, readyNetwork() !== undefined];
+  const { run, problem } = useAction();
+  const left = useMemo(() => new AbortController(), []);
+  const account = remembered.value?.address;
+  const isReady = readyNetwork() !== undefined;
   const open = (): void =>
     run(async () => {
       localStorage.setItem(OFFERED, "");

@@ -60,7 +60,8 @@ function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, lev
   const fail = (): void => update({ hasFailed: true });
   useEffect(() => {
     const start = async (): Promise<void> => {
-      const [rules, items] = [await rulesOfCode(code, callGas), Array<bigint>(seats).fill(0n)];
+      const rules = await rulesOfCode(code, callGas);
+      const items = Array<bigint>(seats).fill(0n);
       const table = await LocalTable.start(rules, items, (positions, turn) => update({ positions, turn }));
       return table === undefined ? fail() : update({ rules, table });
     };
@@ -86,7 +87,8 @@ function Round({ game, back, level, again }: RoundProps) {
   const { table, positions = [], turn = 0n, hasFailed } = useLocalGame(game, seats, level);
   if (hasFailed) return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
   const shares = positions[0]?.shares;
-  const [isTheirs, hasWon] = [turn > 0n && turn < seats, shares ? placeOf(shares, 0) === "won" : false];
+  const isTheirs = turn > 0n && turn < seats;
+  const hasWon = shares ? placeOf(shares, 0) === "won" : false;
   const bots = Array.from({ length: seats - 1 }, () => ({ name: level ? botName(level) : t("Bot"), isBot: true }));
   const harder = level && hasWon ? BOT_LEVELS[BOT_LEVELS.indexOf(level) + 1] : undefined;
   const rematch = (

@@ -32,7 +32,8 @@ export function positionsAt(history: readonly PastState[], index: number, view: 
 /** The buttons and the slider that play a game's history, or step through it. */
 export function ReplayControls({ history, autoplays = false, stepMs = STEP_MS, onShow }: ReplayControlsProps) {
   const steps = stepsOf(history);
-  const [chosen, isStarted] = [useSignal(autoplays ? 0 : undefined), useSignal(autoplays)];
+  const chosen = useSignal(autoplays ? 0 : undefined);
+  const isStarted = useSignal(autoplays);
   const last = steps.length - 1;
   const at = chosen.value ?? last;
   const isPlaying = isStarted.value && at < last;

@@ -38,8 +38,9 @@ function Posted({ record, children }: WithHistoryProps<string>) {
     topics: [record],
     everyMs: (found) => (isComplete(found) ? undefined : POSTED_MS),
   });
-  if (typeof value === "string")
+  if (typeof value === "string") {
     return <p class="problem">{t("This game cannot be replayed. {game}", { game: value })}</p>;
+  }
   if (value !== undefined && isComplete(value)) return <>{children(value)}</>;
   if (failure !== undefined) return <p class="problem">{t("The moves failed to load. Retrying…")}</p>;
   return (

@@ -56,7 +56,8 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   let before: Uint8Array | undefined;
   const add = async (bytes: Uint8Array, event: IndexedEvent, seat: number | undefined): Promise<void> => {
     const state = bytesToHex((before = bytes));
-    const [shares, turn] = [await sharesOf(rules, state, seats.length), await rules.turn(bytes)];
+    const shares = await sharesOf(rules, state, seats.length);
+    const turn = await rules.turn(bytes);
     frames.push({ state, event, seat, shares, turn });
   };
   for (const event of events) {
@@ -70,8 +71,9 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
       if (told !== undefined) await add(told, event, seat);
     } else if (seat !== undefined || isMissed) {
       const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
-      if (state === undefined || `${state}` !== `${told ?? state}`)
+      if (state === undefined || `${state}` !== `${told ?? state}`) {
         throw new RangeError(t("Move {frames} breaks the game’s rules.", { frames: frames.length }));
+      }
       await add(state, event, seat);
     }
   }

@@ -38,8 +38,9 @@ export function showVerification(record: GameRecord, shown: Outcome): void {
 
 function Verdict({ history, shown }: { readonly history: readonly PastState[]; readonly shown: Outcome }) {
   const end = history.at(-1);
-  if (end?.state !== shown.state || `${end.shares}` !== `${shown.shares}`)
+  if (end?.state !== shown.state || `${end.shares}` !== `${shown.shares}`) {
     return <p class="problem">{t("The recorded moves lead to a different result than this page shows.")}</p>;
+  }
   return (
     <p class="verified">
       <Glyph name="verify" />

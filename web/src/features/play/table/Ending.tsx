@@ -60,7 +60,8 @@ export function Ending(props: EndingProps) {
 function Payout({ result: { paid, stake }, seat, isPaid }: EndingProps) {
   const amounts = paid.map(BigInt);
   const received = amounts[seat ?? -1] ?? amounts.reduce((most, each) => (each > most ? each : most), 0n);
-  const [amount, staked] = [money(received), money(BigInt(stake))];
+  const amount = money(received);
+  const staked = money(BigInt(stake));
   const payment =
     seat === undefined
       ? t("The payout was {amount} on a wager of {staked}.", { amount, staked })
@@ -84,8 +85,9 @@ type SeatedProps = EndingProps & { readonly seat: number };
 
 function Progress(props: SeatedProps) {
   const { game, result, seat } = props;
-  if (includesBot(readyNetwork(), result.seats))
+  if (includesBot(readyNetwork(), result.seats)) {
     return <p class="muted">{t("Games against bots do not count toward ratings or quests.")}</p>;
+  }
   return (
     <>
       <RatingChange {...props} />
@@ -111,7 +113,8 @@ function Quests({ game, owner }: { readonly game: HostedGame; readonly owner: st
 
 /** Shows the player's new rating. The indexer computes it as soon as the result is on-chain. */
 function RatingChange({ result: { table, seats }, seat, isProvisional }: SeatedProps) {
-  const [isDue, path] = [!isProvisional, `/api/results/${table}`];
+  const isDue = !isProvisional;
+  const path = `/api/results/${table}`;
   const read = async () => (isDue ? ask<GameResult>(server, path) : undefined);
   const indexed = useCachedQuery(`${path} ${isDue}`, read, {
     everyMs: (found) => (isDue && found === undefined ? SOON_MS : undefined),
@@ -137,7 +140,9 @@ function Rematch({
   result: { table, seats, stake, moveSeconds },
   isFresh,
 }: Pick<EndingProps, "game" | "result" | "isFresh">) {
-  const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.max)];
+  const seeking = useSeeking();
+  const isArmed = useArmed();
+  const isLate = useArmed(REMATCH_MS.max);
   const settings = useOffered(game, seats.length)?.find(
     (each) => each.stake === stake && each.moveSeconds === moveSeconds,
   );

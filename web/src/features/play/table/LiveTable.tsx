@@ -45,8 +45,12 @@ interface LiveTableProps {
 function resultOf(session: LiveTableProps["session"], shares: readonly number[]) {
   const { opening, players, moveSeconds, stake, game } = session;
   return {
-    ...{ table: tableName(session), sessionId: wordToHex(opening), seats: players.map(({ owner }) => owner) },
-    ...{ shares: [...shares], moveSeconds, stake: `${stake}` },
+    table: tableName(session),
+    sessionId: wordToHex(opening),
+    seats: players.map(({ owner }) => owner),
+    shares: [...shares],
+    moveSeconds,
+    stake: `${stake}`,
     paid: paidOf(stake, game.rakeBps, shares.map(BigInt)).map(String),
   };
 }
@@ -55,9 +59,11 @@ function resultOf(session: LiveTableProps["session"], shares: readonly number[])
 export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
   const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
-  const [isArmed, hasRun] = [useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
+  const isArmed = useArmed(GREETING_MS) || playerAccount === undefined;
+  const hasRun = useRef(false);
   const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
-  const [owners, { stake, deadline }] = [session.players.map(({ owner }) => owner), session];
+  const owners = session.players.map(({ owner }) => owner);
+  const { stake, deadline } = session;
   const uncounted = useCounting(game, first, seat);
   const deadlineMs = useMemo(() => Date.now() + 1_000 * secondsUntil(deadline), [deadline]);
   const clock = { seats: due, deadlineMs, moveSeconds: session.moveSeconds };
@@ -79,7 +85,8 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
     </p>
   );
-  const [result, isPlaying] = [position?.shares && resultOf(session, position.shares), phase === "playing"];
+  const result = position?.shares && resultOf(session, position.shares);
+  const isPlaying = phase === "playing";
   const extra = (at: number) => (
     <>
       {at === seat && <ChatButton table={tableName(session)} owners={owners} />}
@@ -120,7 +127,8 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
  * with a wager uses the board that the site's operator has listed, if there is one.
  */
 function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
-  const [table, { moveSeconds }] = [tableName(session), session];
+  const table = tableName(session);
+  const { moveSeconds } = session;
   const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
   const board = seat.board ?? (seat.stake === "0" ? undefined : listedBoard) ?? manifest.board.cid;
   if (signedSeat(table) !== undefined) keepSeat({ ...seat, board });

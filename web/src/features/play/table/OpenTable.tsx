@@ -46,7 +46,8 @@ export function HiddenTable({ name }: { readonly name: string }) {
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
   const { view } = useTable(game, session, undefined);
   const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
-  const [{ name }, isDue] = [localize(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
+  const { name } = localize(game.manifest);
+  const isDue = view?.phase === "playing" && view.due.includes(seat);
   useTurnAlert(isDue, name);
   const text = isDue ? t("Your move in {name}", { name }) : t("Your {name} game is in progress.", { name });
   return (

@@ -31,7 +31,8 @@ function Card({ ended, rematch, shareUrl, children }: ResultCardProps & { readon
   const { game, seat, shares, isFresh } = ended;
   const place = seat === undefined ? undefined : placeOf(shares, seat);
   // The card appears where the player has just been tapping, so its buttons briefly ignore taps.
-  const [heading, isArmed] = [useRef<HTMLHeadingElement>(null), useArmed() || !isFresh];
+  const heading = useRef<HTMLHeadingElement>(null);
+  const isArmed = useArmed() || !isFresh;
   useEffect(() => {
     if (!isFresh || place === undefined) return;
     sound(place);
@@ -81,7 +82,9 @@ const scoreOf = ({ scores, seat = 0 }: EndedGame): string | undefined =>
   scores && [scores[seat], ...scores.filter((_, at) => at !== seat)].join(" : ");
 
 function shareTextOf(ended: EndedGame): string {
-  const [{ seat, shares }, { name }, score] = [ended, localize(ended.game.manifest), scoreOf(ended)];
+  const { seat, shares } = ended;
+  const { name } = localize(ended.game.manifest);
+  const score = scoreOf(ended);
   const hasWon = seat !== undefined && placeOf(shares, seat) === "won";
   const text = hasWon ? t("I won a game of {name}", { name }) : t("A game of {name}", { name });
   return score === undefined ? text : `${text} (${score})`;

@@ -64,12 +64,18 @@ export function Stage(props: StageProps) {
   const { game, players, seat, position, play, record } = props;
   const { isShown, isFresh, scores, onSummary } = useEnding(position);
   const isFirstGame = useFirstGame(game, isFresh && isShown && seat !== undefined) && seat !== undefined;
-  const [loads, view] = [useSignal(0), useSignal<"result" | "board" | "replay">("result")];
+  const loads = useSignal(0);
+  const view = useSignal<"result" | "board" | "replay">("result");
   const replayed = useSignal<ReturnType<typeof positionsAt> | undefined>(undefined);
   const show = (next: typeof view.value): void => void ([view.value, replayed.value] = [next, undefined]);
   const ended = isShown &&
     position?.shares && {
-      ...{ game, seat, scores, isFresh, names: players.map(({ name }) => name), shares: position.shares },
+      game,
+      seat,
+      scores,
+      isFresh,
+      names: players.map(({ name }) => name),
+      shares: position.shares,
       showBoard: () => show("board"),
       replay: () => show("replay"),
       verify: () => record !== undefined && showVerification(record, position),

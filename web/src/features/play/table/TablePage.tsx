@@ -101,7 +101,8 @@ function AtTable({ name }: { readonly name: string }) {
 
 /** Fetches a table and determines what the current user can do at it. */
 async function sceneOf(name: string): Promise<Scene> {
-  const [index, posted] = [Number.parseInt(name), new PostedApi(server)];
+  const index = Number.parseInt(name);
+  const posted = new PostedApi(server);
   const told = await apiOf(server)
     .session(index)
     .catch((error: unknown) => ({ error }));
@@ -143,7 +144,8 @@ async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedA
 /** Tracks the state of the table page, and locks the player's seat so that only this tab can play it. */
 function useScene(name: string) {
   const scene = useSignal<Scene>({ kind: "loading" });
-  const [lock, isShown] = [useRef<SeatLock | undefined>(undefined), useRef(true)];
+  const lock = useRef<SeatLock | undefined>(undefined);
+  const isShown = useRef(true);
   const enter = async (found: Found, takeOver = false): Promise<void> => {
     const held = await lockSeat(`table-${requireNetwork().id}-${tableName(found.session)}`, takeOver);
     if (!isShown.current) return held?.release();

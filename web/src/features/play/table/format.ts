@@ -34,8 +34,9 @@ export function turnOf({
 }: TableView): string {
   if (awaitsCertificate) return t("Your hidden move will be revealed once the validators have certified both moves.");
   if (forcing === "accepted") return t("The game server did not accept your move, so it is being sent on-chain.");
-  if (forcing === "rejected")
+  if (forcing === "rejected") {
     return t("Neither the game server nor the blockchain has accepted your move yet. Keep this page open.");
+  }
   if ((delay ?? rejection) !== undefined && isSending) {
     const reason = DELAYS[delay ?? ""] ?? t("the game server rejected it");
     return t("Your move is delayed because {reason}. Keep this page open while it retries.", { reason });
@@ -43,10 +44,11 @@ export function turnOf({
   if (isSending) return t("Sending your move…");
   if (seat === undefined) return t("You are spectating.");
   const isLate = secondsUntil(session?.deadline ?? 0n) < 0;
-  if (!due.includes(seat))
+  if (!due.includes(seat)) {
     return isLate
       ? t("Your opponent is out of time, but can still move until the timeout is claimed")
       : t("Waiting for opponent");
+  }
   if (isLate) return t("You are out of time. Move now, before the timeout is claimed");
   return session?.extensions ? t("Your move (clock restarted)") : t("Your move");
 }

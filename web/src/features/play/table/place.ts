@@ -1,5 +1,6 @@
 /** Returns how a game ended for one seat, given each seat's share of the pot. */
 export function placeOf(shares: readonly number[], seat: number): "won" | "drawn" | "lost" {
-  const [own, best] = [shares[seat] ?? 0, Math.max(...shares.filter((_, at) => at !== seat))];
+  const own = shares[seat] ?? 0;
+  const best = Math.max(...shares.filter((_, at) => at !== seat));
   return own === best ? "drawn" : own > best ? "won" : "lost";
 }

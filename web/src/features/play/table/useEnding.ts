@@ -32,8 +32,10 @@ export const EndedGameContext = createContext<EndedGame | undefined>(undefined);
  * wait is measured from the end of the game, so a board cannot extend it by sending more summaries.
  */
 export function useEnding(position: Position | undefined) {
-  const [summary, hasWaited] = [useSignal<GameSummary>({}), useSignal(false)];
-  const [hasRun, endedAt] = [useRef(false), useRef<number | undefined>(undefined)];
+  const summary = useSignal<GameSummary>({});
+  const hasWaited = useSignal(false);
+  const hasRun = useRef(false);
+  const endedAt = useRef<number | undefined>(undefined);
   const isOver = Boolean(position?.shares);
   hasRun.current ||= position?.shares === null;
   endedAt.current = isOver ? (endedAt.current ?? performance.now()) : undefined;

@@ -48,13 +48,15 @@ function subscribeTable(table: Table, session: SessionId): () => void {
  * Tracks a table's state while the component is mounted. If `player` is undefined, it follows the table as a spectator.
  */
 export function useTable({ code, callGas }: GameWithRules, session: SessionId, player: PlayerAccount | undefined) {
-  const [view, problem] = [useSignal<TableView | undefined>(undefined), useSignal<string | undefined>(undefined)];
+  const view = useSignal<TableView | undefined>(undefined);
+  const problem = useSignal<string | undefined>(undefined);
   const table = useRef<Table | undefined>(undefined);
   useEffect(() => {
     const closed = new AbortController();
     const { signal } = closed;
     const follow = async (): Promise<void> => {
-      const [rules, forcing] = [await rulesOfCode(code, callGas), forcingAt(server, requireNetwork(), session)];
+      const rules = await rulesOfCode(code, callGas);
+      const forcing = forcingAt(server, requireNetwork(), session);
       if (signal.aborted) return;
       const own = new Table({
         api: apiOf(server),

@@ -79,7 +79,9 @@ function Bridge({ user }: AccountProps) {
   const ways = waysOf(user.site);
   // URL parameters can prefill every field except the recipient.
   const { query } = useLocation();
-  const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
+  const from = useSignal(query.from ?? "");
+  const to = useSignal(query.to ?? "");
+  const symbol = useSignal(query.token ?? "");
   // Each selection filters the options of the next. A selection that is no longer available resets to the first
   // remaining option.
   const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
@@ -113,19 +115,19 @@ function Bridge({ user }: AccountProps) {
 }
 
 function BridgeForm({ user, route, name }: AccountProps & { readonly route: Route; readonly name: string }) {
-  const [{ from, to }, { site, address }] = [route, user];
+  const { from, to } = route;
+  const { site, address } = user;
   const { route: go, query } = useLocation();
-  const [typed, receiver] = [
-    useSignal((query.token === from.symbol && query.amount) || ""),
-    useTypedAccount(site, address),
-  ];
+  const typed = useSignal((query.token === from.symbol && query.amount) || "");
+  const receiver = useTypedAccount(site, address);
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
   const result = useCachedQuery(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = result.value ?? [];
   const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const transfer = ({ address: target }: Account): BridgeTransfer => {
-    if (quoted === undefined)
+    if (quoted === undefined) {
       throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
+    }
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && transfer(receiver.account));
@@ -138,7 +140,8 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
     await bridgeToken(payingTo(user, account), { ...transfer(account), ...price });
     if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
   };
-  const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
+  const what = valid ? amountText(valid.amount, from) : from.symbol;
+  const chain = to.chain.name;
   return (
     <>
       <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>

@@ -24,7 +24,8 @@ export const quote = (route: Route): Promise<BridgeQuote> => clientOf(route).quo
 
 function spendingOf(transfer: BridgeTransfer): Spending {
   const { from, to, receiver, amount, fee } = transfer;
-  const [bridge, chainId] = [bridgeOf(from), BigInt(to.chain.chainId)];
+  const bridge = bridgeOf(from);
+  const chainId = BigInt(to.chain.chainId);
   return {
     token: from,
     amount,
@@ -76,7 +77,8 @@ const rewordedLaneError = (to: Chain) =>
 /** Rethrows an error. If it says that the target chain would reject the transfer, the new message gives the reason. */
 async function rethrowDeliveryError(transfer: BridgeTransfer, error: unknown): Promise<never> {
   if (!(error instanceof SdkError) || error.code !== "DELIVERY_WOULD_FAIL") throw error;
-  const [{ to }, rejection] = [transfer, asReverted(error.cause)];
+  const { to } = transfer;
+  const rejection = asReverted(error.cause);
   const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(transfer) : undefined;
   const reason = waiting ?? (await explain(rejection));
   throw new UserFacingError(

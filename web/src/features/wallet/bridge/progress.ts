@@ -104,13 +104,16 @@ type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
 export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
   const status = await gatewayOf(from).progress(id, gatewayOf(to));
   if (status === "succeeded") return { state: t("Arrived."), isFinished: true };
-  if (status === "unknown")
+  if (status === "unknown") {
     return { state: t("This transfer cannot be found on {name} right now.", { name: from.name }) };
-  if (status === "delivered")
+  }
+  if (status === "delivered") {
     return { state: t("Delivered. Waiting for confirmation."), isDelivered: true, isMoving: true };
+  }
   if (status === "paused") return { state: t("On hold: the bridge is paused."), isMoving: false };
-  if (status === "inTransit")
+  if (status === "inTransit") {
     return { state: t("Pending: waiting for the validators to sign and deliver it."), isMoving: true };
+  }
   return undefined;
 }
 

@@ -25,10 +25,12 @@ interface Choices extends Plans {
  */
 export async function fund(user: ConnectedAccount, shortfall: Shortfall): Promise<void> {
   const choices = await plansFor(user, shortfall).catch(async (error: unknown): Promise<Choices> => ({
-    ...{ plans: [], pending: [] },
+    plans: [],
+    pending: [],
     problem: await explain(error),
   }));
-  const [closed, status] = [new AbortController(), signal<string | undefined>(undefined)];
+  const closed = new AbortController();
+  const status = signal<string | undefined>(undefined);
   let outcome: Promise<void> | undefined;
   const title = shortfall.isForFees
     ? t("You need {symbol} for fees", { symbol: shortfall.token.symbol })

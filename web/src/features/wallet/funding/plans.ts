@@ -102,8 +102,9 @@ const sumIn = (positions: readonly Position[], { symbol }: Token): bigint =>
 async function until(isDone: () => Promise<boolean>, { signal, report }: Progress): Promise<void> {
   report(t("Your funds are on their way. This usually takes less than a minute."));
   for (let polls = 0; !(await isDone().catch(() => false)); polls++) {
-    if (polls === POLL.untilLate)
+    if (polls === POLL.untilLate) {
       report(t("This is taking longer than usual. You can close this and follow it on the Wallet page."));
+    }
     await new Promise((resolve) => setTimeout(resolve, polls < POLL.untilLate ? POLL.ms : POLL.lateMs));
     signal.throwIfAborted();
   }
@@ -145,7 +146,8 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
     depositFee(site),
     requireDepositRoom(site, token, lacks),
   ]);
-  const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
+  const wei = STEP_GAS * gasPrice;
+  const nativeToken = nativeTokenOf(site.home);
   const available = token.address === ZeroAddress ? onChain - fee - wei : onChain;
   const moved = [roundUp(lacks, token), lacks].find((each) => each <= available && each <= room);
   if (moved === undefined) return undefined;
@@ -185,8 +187,9 @@ export function amountToWithdraw(
   // An amount that is small compared with the fixed fee cannot offer that fee, and would wait for the challenge period.
   const smallest = token.asset === 0 ? 3n * BigInt(site.network.exitFee) : 0n;
   let gross = roundUp(lacks + reserve > smallest ? lacks + reserve : smallest, token);
-  while (gross < total && netFrom(gross) < lacks + reserve)
+  while (gross < total && netFrom(gross) < lacks + reserve) {
     gross = roundUp(gross + lacks + reserve - netFrom(gross), token);
+  }
   if (gross > total) gross = total;
   if (gross > max && netFrom(max) >= lacks) gross = max;
   return netFrom(gross) >= lacks ? gross : undefined;
@@ -288,7 +291,8 @@ async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Pla
     getNativeBalance(site.home, address),
   ]);
   if (purchase === undefined) return undefined;
-  const [wei, nativeToken] = [STEP_GAS * gasPrice, nativeTokenOf(site.home)];
+  const wei = STEP_GAS * gasPrice;
+  const nativeToken = nativeTokenOf(site.home);
   const native = { token: nativeToken, amount: purchase.costWei + feeWei + wei, held: nativeHeld };
   const move = nativeHeld < native.amount ? await withdrawalPlan(context, native) : undefined;
   if (move === undefined && nativeHeld < purchase.costWei) return undefined;

@@ -44,11 +44,13 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
   const { site, rules } = arbitration;
   const query = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
   const { value: complaint, failure } = query;
-  if (failure === "UNKNOWN")
+  if (failure === "UNKNOWN") {
     return <Empty text={t("Complaint not found. A new complaint appears here automatically.")} />;
+  }
   if (complaint === undefined) return <Pending of={query} />;
   const { opened, closed, plaintiff, reason } = complaint;
-  const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
+  const stage = stageOf(complaint, rules);
+  const props = { ...arbitration, complaint };
   const dates = closed
     ? { [t("Closed on")]: momentText(closed.time) }
     : {
@@ -118,7 +120,8 @@ const Statement = ({ account, time, text }: Pick<ComplaintResponse, "account" | 
 
 function Responses({ site, rules, complaint: { id, closed } }: Props) {
   const page = useFiles<Page<ComplaintResponse>>(site, `/complaints/${id}/responses${usePageQuery()}`);
-  const [text, label] = [useSignal(""), t("Post response")];
+  const text = useSignal("");
+  const label = t("Post response");
   const response = async (): Promise<string> => {
     const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
     await transact(await requireAccount(), { label, call });

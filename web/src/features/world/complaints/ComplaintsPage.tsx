@@ -41,14 +41,16 @@ export function ComplaintsPage() {
 }
 
 function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: string }) {
-  const [typed, reason] = [useSignal(given), useSignal("")];
+  const typed = useSignal(given);
+  const reason = useSignal("");
   const subject = parseSubject(typed.value.trim());
   const { value: until = 0 } = useCachedQuery(
     `blocked ${subject}`,
     async () => (subject === undefined ? 0 : Number(await filesOf(site).read("blockedUntil", [subject]))),
     { topics: [site.contracts.Files] },
   );
-  const [isAppeal, fee] = [until > rules.now, amountText(rules.fee, site.cos)];
+  const isAppeal = until > rules.now;
+  const fee = amountText(rules.fee, site.cos);
   const label = isAppeal ? t("Appeal for {fee}", { fee }) : t("File complaint for {fee}", { fee });
   const complain = async (): Promise<string> => {
     if (subject === undefined) {
@@ -58,7 +60,8 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
     await spend(await requireAccount(), { label, call, token: site.cos, amount: rules.fee });
     return t("Your complaint was filed and will appear in the list in a moment.");
   };
-  const [from, to] = [durationText(rules.responseSeconds), durationText(rules.expirySeconds)];
+  const from = durationText(rules.responseSeconds);
+  const to = durationText(rules.expirySeconds);
   return (
     <Section title={isAppeal ? t("Appeal") : t("File a complaint")}>
       <ActionForm look="primary" label={label} action={complain} clears={reason}>

@@ -41,16 +41,18 @@ function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string,
  * if governance holds that role.
  */
 export function RulingForm({ site, rules, complaint }: Arbitration & { readonly complaint: IndexedComplaint }) {
-  const [user, choice] = [connectedAccount.value, useSignal("")];
+  const user = connectedAccount.value;
+  const choice = useSignal("");
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
   const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.members.map(({ account }) => account) ?? [];
   if (user === undefined || !arbiters.some((account) => isSameAddress(account, user.address))) {
-    if (arbiters.some((account) => isSameAddress(site.contracts.StakeGovernor, account)))
+    if (arbiters.some((account) => isSameAddress(site.contracts.StakeGovernor, account))) {
       return (
         <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
           {t("Governance rules on this complaint. Propose a ruling")}
         </a>
       );
+    }
     const names = arbiters.map(accountText).join(", ");
     return names === "" ? null : <p class="muted">{t("To rule, sign in as the arbiter: {names}.", { names })}</p>;
   }

@@ -61,13 +61,11 @@ export const WearablesPage = () => (
 /** Lists the account's creations and those for sale. If `kind` is given, it shows only creations of that kind. */
 function Lists({ site, kind }: { readonly site: Site; readonly kind?: keyof typeof KINDS }) {
   const isShown = ({ creation }: ListedCreation): boolean => creation.kind === (kind ?? creation.kind);
-  const [
-    {
-      query: { before },
-      path,
-    },
-    own,
-  ] = [useLocation(), useOwnCreations().filter(isShown)];
+  const {
+    query: { before },
+    path,
+  } = useLocation();
+  const own = useOwnCreations().filter(isShown);
   const read = async () => {
     const { rows, next } = await askLists<Page<IndexedCreation>>(
       site,
@@ -82,7 +80,8 @@ function Lists({ site, kind }: { readonly site: Site; readonly kind?: keyof type
     };
   };
   const query = useCachedQuery(`works ${before}`, read, { topics: [site.contracts.World] });
-  const [rows, next] = [query.value?.rows.filter(isShown), query.value?.next];
+  const rows = query.value?.rows.filter(isShown);
+  const next = query.value?.next;
   return (
     <>
       {own.length > 0 && (

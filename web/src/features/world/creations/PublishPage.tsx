@@ -87,31 +87,39 @@ function ModelField({ kind, model }: ModelFieldProps) {
 }
 
 function Form({ user }: AccountProps) {
-  const [chosen, name, description, price, cap] = [
-    useSignal("model"),
-    useSignal(""),
-    useSignal(""),
-    useSignal(""),
-    useSignal("1000"),
-  ];
-  const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
+  const chosen = useSignal("model");
+  const name = useSignal("");
+  const description = useSignal("");
+  const price = useSignal("");
+  const cap = useSignal("1000");
+  const royalty = useSignal("500");
+  const bound = useSignal(false);
+  const isLocked = useSignal(true);
   const model = useSignal<ChosenModel | undefined>(undefined);
-  const [kind, { route }] = [chosen.value as UserCreation["kind"], useLocation()];
+  const kind = chosen.value as UserCreation["kind"];
+  const { route } = useLocation();
   const publish = async (): Promise<void> => {
-    const [title, own] = [
-      name.value.trim(),
+    const title = name.value.trim();
+    const own =
       kind === "ticket"
         ? undefined
-        : (model.value ?? reject(t("Choose one GLB or glTF file, together with its images."))),
-    ];
-    if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
+        : (model.value ?? reject(t("Choose one GLB or glTF file, together with its images.")));
+    if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description) {
       reject(t("Enter a name of up to {name} characters and a description of up to {description}.", SCENE_LIMITS));
+    }
     if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Enter a quantity, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
     await publishCreation(user, {
-      ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
-      ...{ isLocked: kind === "model" && isLocked.value, cap: BigInt(cap.value), bound: bound.value },
-      ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, user.site.cos) },
+      kind,
+      name: title,
+      description: description.value,
+      model: own?.bytes,
+      picture: own?.picture,
+      isLocked: kind === "model" && isLocked.value,
+      cap: BigInt(cap.value),
+      bound: bound.value,
+      royaltyBps: Number(royalty.value),
+      price: parseAmount(price.value, user.site.cos),
     });
     route("/world/creations");
   };

@@ -63,8 +63,9 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
   if (!(await isIt(id))) {
     const { rows } = await ask<Page<IndexedCreation>>(site.server, `/api/creations?creator=${address.toLowerCase()}`);
     const found = rows.find(({ uri }) => uri === creation.uri);
-    if (found === undefined)
+    if (found === undefined) {
       throw new UserFacingError("NOT_YET", t("The creation is not on-chain yet. Try again in a moment."));
+    }
     id = BigInt(found.id);
   }
   // If another creation took the ID, its holders would get the decryption key. Skip the upload, so this one is never
@@ -72,29 +73,33 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
   const isOutrun = creation.isLocked && id !== creation.expected;
   if (!isOutrun) await upload(creation.files, { creation: id });
   await keepFiles(user, creation, false);
-  if (isOutrun)
+  if (isOutrun) {
     throw new UserFacingError(
       "OUTRUN",
       t(
         "Someone else published at the same moment and took the ID that your file was locked to. Nothing was uploaded. Publish it again.",
       ),
     );
+  }
 }
 
 /** Publishes a creation on-chain and uploads its files. */
 export async function publishCreation(user: ConnectedAccount, given: NewCreation): Promise<void> {
-  const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [user, given];
-  const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
+  const { site, address } = user;
+  const { kind, name, description, cap, bound, royaltyBps, price } = given;
+  const world = worldOf(site);
+  const terms = [cap, bound, royaltyBps, price] as const;
   // Simulate the call to predict the item ID, because a locked model must be encrypted for that ID before publishing.
   const expected = await world.read("publish", ["", ...terms], address);
   const locked = given.isLocked && given.model ? await lockWith(`${expected}`, given.model) : undefined;
   const drawn = given.picture === undefined ? undefined : decodeBase64(given.picture.split(",")[1] ?? "");
-  const [model, picture] = [
-    locked?.bytes ?? given.model,
-    drawn && drawn.length <= MAX_BYTES.picture ? drawn : undefined,
-  ];
+  const model = locked?.bytes ?? given.model;
+  const picture = drawn && drawn.length <= MAX_BYTES.picture ? drawn : undefined;
   const metadata = jsonFile({
-    ...{ kind, name, description, ...(picture && { picture: fileIdOf(picture) }) },
+    kind,
+    name,
+    description,
+    ...(picture && { picture: fileIdOf(picture) }),
     ...(model && { model: { ...fileIdOf(model), ...(locked && { lock: locked.lock }) } }),
   });
   const files = [metadata, model, picture].filter((each) => each !== undefined);

@@ -20,7 +20,8 @@ import { assetsOf, buyCreation } from "../contracts";
  * Maximum number of key requests, and the delay between them. Retries are needed after a purchase, because the key
  * server's RPC node may be a block behind.
  */
-const [ASKINGS, PAUSE_MS] = [8, 2_000];
+const ASKINGS = 8;
+const PAUSE_MS = 2_000;
 
 const UNAVAILABLE = t("The key server is not responding. Try again later. You keep any ticket that you bought.");
 const MESSAGES: Readonly<Partial<Record<RelayError["code"], string>>> = {
@@ -71,7 +72,8 @@ export async function modelOf(
   model: Model,
   buy?: (user: ConnectedAccount) => Promise<void>,
 ): Promise<Uint8Array> {
-  const [file, { lock }] = [await download(model), model];
+  const file = await download(model);
+  const { lock } = model;
   if (lock === undefined) return file;
   const user = await requireAccount();
   return withVisit(given, async (visit) => {
@@ -86,9 +88,11 @@ export async function modelOf(
           asked === 1 &&
           buy &&
           (await assetsOf(user.site).read("balanceOf", [user.address, BigInt(lock.item)])) === 0n
-        )
+        ) {
           await buy(user);
-        else await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        } else {
+          await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        }
       }
     }
   });
@@ -103,8 +107,9 @@ export async function enter({ land, content, talk }: World, { item }: Lock): Pro
   const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];
   const buy = async (user: ConnectedAccount): Promise<void> =>
     buyCreation(user, BigInt(item), (await readCreation(user.site, item))?.creation.name ?? t("Ticket"));
-  for (const model of models)
+  for (const model of models) {
     if (!land.given.has(fileKey(model))) land.given.set(fileKey(model), await modelOf(talk.value?.visit, model, buy));
+  }
   land.reload(cell);
   return t("The door is open");
 }

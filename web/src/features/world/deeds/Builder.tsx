@@ -35,7 +35,7 @@ export function Builder({ world, onEnd }: BuilderProps) {
     );
     return () => void opening.then(() => draft.value?.close());
   }, []);
-  if (problem.value)
+  if (problem.value) {
     return (
       <section class="panel" aria-label={t("Build")}>
         <Failure problem={problem.value} />
@@ -49,15 +49,14 @@ export function Builder({ world, onEnd }: BuilderProps) {
         </button>
       </section>
     );
+  }
   return draft.value ? <Tools world={world} draft={draft.value} onEnd={onEnd} /> : <Skeleton />;
 }
 
 function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }) {
-  const [chosen, { run, problem }, creations] = [
-    useSignal<number | undefined>(undefined),
-    useAction(),
-    useOwnCreations(),
-  ];
+  const chosen = useSignal<number | undefined>(undefined);
+  const { run, problem } = useAction();
+  const creations = useOwnCreations();
   const name = useSignal(draft.scene.value.name);
   useEffect(() => {
     const onTap = (x: number, z: number): void => run(() => move(world, draft, chosen.value, x, z));
@@ -112,7 +111,8 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
 
 async function move({ land }: World, draft: Draft, chosen: number | undefined, x: number, z: number): Promise<void> {
   const { models, tables } = draft.scene.value;
-  const [model, table] = [models[chosen ?? -1], tables[-1 - (chosen ?? 0)]];
+  const model = models[chosen ?? -1];
+  const table = tables[-1 - (chosen ?? 0)];
   if (model) await draft.change({ models: models.with(chosen as number, fit(model, await land.load(model), x, z)) });
   if (table) await draft.change({ tables: tables.with(-1 - (chosen as number), { ...table, at: tableAt(x, z) }) });
 }
@@ -126,7 +126,8 @@ interface SelectedObjectProps extends Pick<BuilderProps, "world"> {
 
 /** Dropdown for selecting a placed object, with buttons to rotate, resize, lock or remove it. */
 function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectProps) {
-  const [{ models, tables }, at] = [draft.scene.value, chosen.value];
+  const { models, tables } = draft.scene.value;
+  const at = chosen.value;
   if (models.length + tables.length === 0) return <p>{t("Choose an object, then tap the parcel to move it.")}</p>;
   const model = models[at ?? -1];
   const edit = (change: (model: Placing, bytes: Uint8Array | undefined) => Placing | Promise<Placing>) => (): void =>

@@ -55,14 +55,16 @@ export const tableAt = (x: number, z: number): [number, number] => [
  * Positions a model on the ground and inside the parcel, with its center as close as possible to the point (`x`, `z`).
  */
 export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z?: number): Placing {
-  if (bytes === undefined)
+  if (bytes === undefined) {
     return {
       ...model,
       at: [between(-HALF, x ?? model.at[0], HALF), model.at[1], between(-HALF, z ?? model.at[2], HALF)],
     };
+  }
   const box = boundsOf(readModels([{ bytes, place: matrixOf({ ...model, at: [0, 0, 0] }) }], UNPLACED));
   if (box.isEmpty()) throw new UserFacingError("EMPTY_MODEL", t("This model has no triangles."));
-  const [{ min, max }, middle] = [box, box.getCenter(new Vector3())];
+  const { min, max } = box;
+  const middle = box.getCenter(new Vector3());
   const along = (axis: "x" | "z", wanted: number | undefined, now: number): number =>
     between(MARGIN - HALF - min[axis], wanted === undefined ? now : wanted - middle[axis], HALF - MARGIN - max[axis]);
   return { ...model, at: [along("x", x, model.at[0]), between(0, -min.y, 32), along("z", z, model.at[2])] };
@@ -94,10 +96,8 @@ export class Draft {
    */
   static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
     const cell = world.land.here.value;
-    const [name, file] = [
-      `draft ${network} ${keyOf(cell)}`,
-      isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene,
-    ];
+    const name = `draft ${network} ${keyOf(cell)}`;
+    const file = isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene;
     const saved = await get<SavedDraft>(name).catch(() => undefined);
     const published = saved ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
     const draft = new Draft(
@@ -131,7 +131,8 @@ export class Draft {
     const scale = excess > 0.99 ? { scale: Number((0.6 / excess).toPrecision(3)) } : {};
     const { models } = this.scene.value;
     // Place models along a spiral, so that a new one is not hidden inside the previous one.
-    const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
+    const angle = 2.4 * models.length;
+    const metres = models.length === 0 ? 0 : 6;
     if (creation) this.world.land.given.set(fileKey(creation), bytes);
     const model: Placing = {
       ...(creation ?? this.add({ stored: bytes, plain: bytes })),
@@ -152,13 +153,15 @@ export class Draft {
       scene.models.length > SCENE_LIMITS.models ||
       scene.tables.length > SCENE_LIMITS.tables ||
       jsonFile(scene).length > MAX_BYTES.json
-    )
+    ) {
       throw new UserFacingError(
         "TOO_MANY",
         t("A parcel can hold up to {models} models and {tables} tables, or fewer if models are locked.", SCENE_LIMITS),
       );
-    if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
+    }
+    if (parseFile(sceneSchema, jsonFile(scene)) === undefined) {
       throw new UserFacingError("BAD_PLACE", t("This model is too small or too far from its origin. Export it again."));
+    }
     const built = await readScene(scene, this.world.land.load);
     if (!this.isOpen) return;
     [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];
@@ -176,11 +179,15 @@ export class Draft {
    */
   async publish(user: ConnectedAccount): Promise<void> {
     await this.change({});
-    const [{ site }, { x, y }, scene] = [user, this.cell, this.scene.value];
+    const { site } = user;
+    const { x, y } = this.cell;
+    const scene = this.scene.value;
     const bytes = jsonFile(scene);
-    const [digest, now] = [digestOf(fileIdOf(bytes).cid), await parcelOn(site, this.cell)];
-    if (now.digest !== digest || now.size !== bytes.length)
+    const digest = digestOf(fileIdOf(bytes).cid);
+    const now = await parcelOn(site, this.cell);
+    if (now.digest !== digest || now.size !== bytes.length) {
       await transact(user, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
+    }
     const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
     await upload([bytes, ...own], { parcel: [x, y] });
     await this.discard();

@@ -32,7 +32,9 @@ export const showMenu = (world: World): Promise<void> =>
   ));
 
 function Menu({ world, done }: { readonly world: World; readonly done: () => void }) {
-  const [cell, talk, user] = [world.land.here.value, world.talk.value, connectedAccount.value];
+  const cell = world.land.here.value;
+  const talk = world.talk.value;
+  const user = connectedAccount.value;
   const parcel = world.land.grid.value?.get(keyOf(cell));
   const pages = {
     "/world/creations": t("Creations"),
@@ -78,11 +80,13 @@ function Sale({
     const { id } = await parcelOn(user.site, cell);
     return { id, asks: await asksOf(user.site, id) };
   };
-  const [found, name] = [useCachedQuery(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
+  const found = useCachedQuery(`sale ${keyOf(cell)}`, read).value;
+  const name = parcelName(cell);
   if (found === undefined) return null;
   const [order] = found.asks;
-  if (order === undefined)
+  if (order === undefined) {
     return <Sell name={name} sell={(price) => list(user, { id: found.id, name }, price).then(done)} />;
+  }
   const label = t("Cancel listing ({price})", { price: money(BigInt(order.order.unitPrice)) });
   return <ActionForm label={label} action={() => cancel(user, order, label).then(done)} />;
 }

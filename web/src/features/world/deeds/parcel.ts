@@ -14,10 +14,15 @@ export const parcelName = ({ x, y }: Cell): string => t("Parcel {x}, {y}", { x, 
 /** Claims an unclaimed parcel for the land price in COS. */
 export async function claim(cell: Cell): Promise<string> {
   const user = await requireAccount();
-  const [{ site }, name] = [user, parcelName(cell)];
+  const { site } = user;
+  const name = parcelName(cell);
   await spend(user, {
-    ...{ label: t("Claim this parcel"), token: site.cos, amount: await site.constant(worldOf(site), "LAND_PRICE") },
-    ...{ call: worldOf(site).call("claim", [cell.x, cell.y]), terms: { arrives: name }, verb: t("claim") },
+    label: t("Claim this parcel"),
+    token: site.cos,
+    amount: await site.constant(worldOf(site), "LAND_PRICE"),
+    call: worldOf(site).call("claim", [cell.x, cell.y]),
+    terms: { arrives: name },
+    verb: t("claim"),
   });
   return t("{name} is yours", { name });
 }
@@ -30,10 +35,12 @@ export async function asksOf(site: Site, id: bigint): Promise<readonly IndexedOr
 /** Buys a parcel by filling its owner's cheapest sell order. */
 export async function buyParcel(cell: Cell): Promise<string> {
   const user = await requireAccount();
-  const [{ id }, name] = [await parcelOn(user.site, cell), parcelName(cell)];
+  const { id } = await parcelOn(user.site, cell);
+  const name = parcelName(cell);
   const [[order]] = await Promise.all([asksOf(user.site, id), requireUnblocked(user.site, id)]);
-  if (order === undefined)
+  if (order === undefined) {
     throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
+  }
   await fill(user, order, name);
   return t("{name} is yours", { name });
 }

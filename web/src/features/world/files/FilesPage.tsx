@@ -60,15 +60,18 @@ function Files({ user }: AccountProps) {
 }
 
 function Upload({ user, storage }: AccountProps & { readonly storage: Storage }) {
-  const [chosen, isSecret] = [useSignal<File | undefined>(undefined), useSignal(false)];
+  const chosen = useSignal<File | undefined>(undefined);
+  const isSecret = useSignal(false);
   const action = async (): Promise<string> => {
-    if (chosen.value === undefined)
+    if (chosen.value === undefined) {
       throw new UserFacingError("BAD_FILE", t("Choose a file between 1 byte and 64 MiB."));
+    }
     const file = isSecret.value ? await (await privateFiles()).encrypted(user, chosen.value) : chosen.value;
     await pinFile(user, file, storage);
     return t("Upload");
   };
-  const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
+  const used = sizeText(storage.used);
+  const space = sizeText(storage.space);
   return (
     <ActionForm look="primary" label={t("Upload")} action={action}>
       <p key={used + space}>{t("Storage used: {used} of {space}", { used, space })}</p>
@@ -86,7 +89,8 @@ function Upload({ user, storage }: AccountProps & { readonly storage: Storage })
 }
 
 function Listed(props: AccountProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
-  const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
+  const { cid, size, isBeyond } = props.file;
+  const isAsked = useSignal(false);
   const unpin = () => unpinFile(props.user, cid).then(() => t("Remove file"));
   return (
     <li>
@@ -119,7 +123,8 @@ function Private({ user, file }: FileProps) {
     if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
     return isPrivate(new Uint8Array(await response.arrayBuffer()));
   });
-  const [open, share] = [t("Open private file"), t("Share with a friend")];
+  const open = t("Open private file");
+  const share = t("Share with a friend");
   return value !== true ? null : (
     <div class="row">
       <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(user, file)} />

@@ -53,11 +53,14 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
  * @throws UserFacingError if the file's size is invalid, the quota is exceeded or the upload fails.
  */
 export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
-  const [{ site, address }, { size }] = [user, file];
-  if (size === 0 || size > MAX_FILE_BYTES)
+  const { site, address } = user;
+  const { size } = file;
+  if (size === 0 || size > MAX_FILE_BYTES) {
     throw new UserFacingError("BAD_FILE", t("Choose a file between 1 byte and 64 MiB."));
+  }
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
+  const { cid } = fileIdOf(bytes);
+  const contract = site.contract("Files", FILES);
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
     await transact(user, { label: t("Register file"), call: contract.call("pin", [digestOf(cid), size]) });
@@ -75,10 +78,12 @@ export async function unpinFile(user: ConnectedAccount, cid: string): Promise<vo
 }
 
 function rejectionOf(code: string): string {
-  if (code === "OVER_PLEDGE")
+  if (code === "OVER_PLEDGE") {
     return t("You do not have enough storage for this file. Stake more COS, or remove a file.");
+  }
   if (code === "BLOCKED") return t("This file is blocked on this site.");
-  if (code === "FULL")
+  if (code === "FULL") {
     return t("The file is registered, but this server is full. A larger stake gives your files higher priority.");
+  }
   return t("The file is registered, but the upload failed. You can upload it again for free.");
 }

@@ -57,7 +57,11 @@ export function isClaimable(grid: Grid, cell: Cell): boolean {
 const matching = (pattern: RegExp) => v.pipe(v.string(), v.regex(pattern));
 const gridSchema = v.array(
   v.object({
-    ...{ x: whole(), y: whole(), id: matching(/^\d{1,78}$/), isBlocked: v.boolean(), isForSale: v.boolean() },
+    x: whole(),
+    y: whole(),
+    id: matching(/^\d{1,78}$/),
+    isBlocked: v.boolean(),
+    isForSale: v.boolean(),
     holder: v.optional(matching(/^0x[0-9a-f]{40}$/)),
     scene: v.optional(v.object({ cid: matching(CID), size: whole(1, MAX_BYTES.json) })),
     name: v.optional(v.pipe(v.string(), v.maxLength(SCENE_LIMITS.name))),

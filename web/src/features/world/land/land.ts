@@ -79,13 +79,15 @@ export class Land {
 
   /** Refetches the grid, loads new or changed parcels, and releases those that are out of view. */
   async refresh(): Promise<void> {
-    const [here, reading] = [this.here.peek(), ++this.readings];
+    const here = this.here.peek();
+    const reading = ++this.readings;
     const grid = await readGrid(this.origins, here, SIGHT);
     if (reading < this.applied || here !== this.here.peek() || this.ended.signal.aborted) return;
     this.applied = reading;
     this.isUnavailable.value = grid === undefined;
     if (grid === undefined) return;
-    const [before, contents] = [new Map(this.wanted), new Map<string, Content>()];
+    const before = new Map(this.wanted);
+    const contents = new Map<string, Content>();
     this.wanted.clear();
     for (const cell of around(here, SIGHT).sort((one, other) => distance(one, here) - distance(other, here))) {
       const key = keyOf(cell);
@@ -96,8 +98,9 @@ export class Land {
       const isSame = known !== undefined && fileKey(known.file) === fileKey(file);
       this.wanted.set(key, isSame ? known : { cell, file, uses: new Set(), isBegun: false, tries: 0 });
     }
-    for (const key of this.files.keys())
+    for (const key of this.files.keys()) {
       if (![...this.wanted.values()].some(({ uses }) => uses.has(key))) this.files.delete(key);
+    }
     [this.grid.value, this.contents.value] = [grid, contents];
     if (this.wanted.size === 0) this.onLoaded();
     this.loadNext();

@@ -32,8 +32,9 @@ export interface Built {
  */
 export async function readScene(scene: Scene, load: (model: Model) => Promise<Uint8Array | undefined>): Promise<Built> {
   const models = new Map(scene.models.map((model) => [fileKey(model), model]));
-  if ([...models.values()].reduce((sum, { size }) => sum + size, 0) > PARCEL.BYTES)
+  if ([...models.values()].reduce((sum, { size }) => sum + size, 0) > PARCEL.BYTES) {
     throw new ContentError("BYTES", PARCEL.BYTES);
+  }
   const files = new Map<string, Uint8Array | undefined>();
   for (const [key, model] of models) files.set(key, await load(model));
   const placed = scene.models.flatMap((model) => {

@@ -61,7 +61,8 @@ export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
     prism(Math.SQRT1_2, Math.SQRT1_2, height, 4).map(([x, y, z]) => [x * width, y, z * depth]);
   draw({
     box(paint, size, at, tilt = 0) {
-      const [sin, cos] = [Math.sin(tilt), Math.cos(tilt)];
+      const sin = Math.sin(tilt);
+      const cos = Math.cos(tilt);
       add(
         paint,
         block(size).map(([x, y, z]) => [x * cos - y * sin, x * sin + y * cos, z]),
@@ -90,7 +91,10 @@ function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8
   const binary = new Float32Array(groups.flatMap(([, corners]) => corners));
   let before = 0;
   const json = JSON.stringify({
-    ...{ asset: { version: "2.0" }, scene: 0, scenes: [{ nodes: [0] }], nodes: [{ mesh: 0 }] },
+    asset: { version: "2.0" },
+    scene: 0,
+    scenes: [{ nodes: [0] }],
+    nodes: [{ mesh: 0 }],
     meshes: [{ primitives: groups.map((_, at) => ({ attributes: { POSITION: at }, material: at })) }],
     materials: groups.map(([paint]) => {
       const color = [16, 8, 0].map((shift) => linear((paint >> shift) & 255));

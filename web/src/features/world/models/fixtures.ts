@@ -2,9 +2,13 @@ import { GLOW, drawGlb } from "./drawGlb";
 
 /* The built-in 3D models that the web app itself places in the world. */
 
-export const [CREAM, RUST, TEAL, WOOD, GOLD, STONE, WATER] = [
-  0xfff1d8, 0xd9552a, 0x1f7a70, 0x7a4f35, 0xf2b640, 0xcfc4ae, 0x5cc3d6,
-];
+export const CREAM = 0xfff1d8;
+export const RUST = 0xd9552a;
+export const TEAL = 0x1f7a70;
+export const WOOD = 0x7a4f35;
+export const GOLD = 0xf2b640;
+export const STONE = 0xcfc4ae;
+export const WATER = 0x5cc3d6;
 export const LAMP = GLOW + 0xffd98a;
 
 export const PLAZA = drawGlb(({ drum, ball }) => {
@@ -16,11 +20,12 @@ export const PLAZA = drawGlb(({ drum, ball }) => {
   drum(STONE, [1.1, 0.3, 0.4], [0, 1.8, 0]);
   drum(WATER, [0.95, 0.95, 0.04], [0, 2.2, 0]);
   ball(GLOW + GOLD, 0.45, [0, 2.9, 0]);
-  for (const x of [-7, 7])
+  for (const x of [-7, 7]) {
     for (const z of [-7, 7]) {
       drum(TEAL, [0.06, 0.1, 3.2], [x, 0, z], 6);
       ball(LAMP, 0.3, [x, 3.4, z]);
     }
+  }
 });
 
 export const TABLE = drawGlb(({ drum, box }) => {

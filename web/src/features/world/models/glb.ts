@@ -101,9 +101,12 @@ export class Glb {
 
   values(accessor: number | undefined): Values {
     const { bufferView, byteOffset = 0, componentType, normalized, type } = entry(this.json.accessors, accessor);
-    const [[get, size, highest], view] = [entry(COMPONENTS, componentType), this.view(bufferView)];
+    const [get, size, highest] = entry(COMPONENTS, componentType);
+    const view = this.view(bufferView);
     const stride = entry(this.json.bufferViews, bufferView).byteStride ?? size * (WIDTHS.get(type) ?? 1);
-    const [first, step, divisor] = [natural(byteOffset), natural(stride), normalized ? highest : 1];
+    const first = natural(byteOffset);
+    const step = natural(stride);
+    const divisor = normalized ? highest : 1;
     return (element, component) => view[get](first + element * step + component * size, true) / divisor;
   }
 
@@ -131,8 +134,9 @@ export class Glb {
  */
 export function sidesOf(image: DataView): readonly number[] | undefined {
   // Check for the PNG signature, followed by the IHDR chunk.
-  if (image.getUint32(0) === 0x89504e47 && image.getUint32(12) === 0x49484452)
+  if (image.getUint32(0) === 0x89504e47 && image.getUint32(12) === 0x49484452) {
     return [image.getUint32(16), image.getUint32(20)];
+  }
   if (image.getUint16(0) !== 0xffd8) return undefined;
   // JPEG: skip tables, comments and application data until the baseline or progressive frame header.
   for (let at = 2; ; at += 2 + image.getUint16(at + 2)) {

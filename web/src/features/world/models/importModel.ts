@@ -31,8 +31,9 @@ export interface ImportedModel {
 export async function importModel(files: readonly File[], { BYTES }: Pick<Limits, "BYTES">): Promise<ImportedModel> {
   const models = files.filter(({ name }) => /\.gl(b|tf)$/i.test(name));
   const [model] = models;
-  if (model === undefined || models.length > 1)
+  if (model === undefined || models.length > 1) {
     throw new UserFacingError("NOT_ONE_MODEL", t("Choose one GLB or glTF file, together with its images."));
+  }
   if (files.reduce((sum, { size }) => sum + size, 0) > MAX_CHOSEN_BYTES) throw new ContentError("BYTES", BYTES);
   try {
     const original = new Uint8Array(await model.arrayBuffer());
@@ -41,8 +42,9 @@ export async function importModel(files: readonly File[], { BYTES }: Pick<Limits
     const notice = noticeOf(json);
     const hasUri = [...(json.buffers ?? []), ...(json.images ?? [])].some(({ uri }) => uri !== undefined);
     const isSparse = json.accessors?.some(({ sparse }) => sparse !== undefined) === true;
-    if (!hasUri && !isSparse && jsonBytes <= MAX_JSON_BYTES && original.length <= BYTES)
+    if (!hasUri && !isSparse && jsonBytes <= MAX_JSON_BYTES && original.length <= BYTES) {
       return { bytes: original, notice };
+    }
     const io = new WebIO().setLogger(new Logger(Logger.Verbosity.SILENT));
     const document = await io.readJSON({ json, resources: { ...resources, ...(await companionsOf(json, files)) } });
     simplify(document);
@@ -103,8 +105,9 @@ function simplify(document: Document): void {
     if (material.getEmissiveTexture()) material.setEmissiveTexture(null).setEmissiveFactor([0, 0, 0]);
     material.setNormalTexture(null).setOcclusionTexture(null).setMetallicRoughnessTexture(null);
   }
-  for (const part of [...root.listAccessors(), ...root.listTextures()])
+  for (const part of [...root.listAccessors(), ...root.listTextures()]) {
     if (part.listParents().every((parent) => parent === root)) part.dispose();
+  }
   const [buffer = document.createBuffer(), ...others] = root.listBuffers();
   for (const accessor of root.listAccessors()) accessor.setBuffer(buffer).setSparse(false);
   for (const other of others) other.dispose();

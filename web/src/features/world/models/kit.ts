@@ -16,12 +16,13 @@ const house =
     box(WOOD, [1.2, 2.1, 0.2], [0, 0.3, 3]);
     box(roof, [2, 0.15, 1], [0, 2.5, 3.4]);
     box(LAMP, [0.7, 0.7, 0.1], [0, height + 0.5, 3.45]);
-    for (let floor = 0; floor < floors; floor++)
+    for (let floor = 0; floor < floors; floor++) {
       for (const side of [-1.8, 1.8]) {
         box(LAMP, [0.9, 1.2, 6.1], [side, 1.2 + 2.8 * floor, 0]);
         box(LAMP, [6.1, 1.2, 0.9], [0, 1.2 + 2.8 * floor, side]);
         box(roof, [1.3, 0.2, 6.4], [side, 1 + 2.8 * floor, 0]);
       }
+    }
   };
 
 const tree =
@@ -45,8 +46,9 @@ const DRAWINGS = {
     drum(LAMP, [0.35, 0.35, 0.6], [0, 4, 0], 8);
   },
   lighthouse({ drum, box }: Pen) {
-    for (let ring = 0; ring < 6; ring++)
+    for (let ring = 0; ring < 6; ring++) {
       drum(ring % 2 ? RUST : CREAM, [2.6 - 0.2 * ring, 2.8 - 0.2 * ring, 2.6], [0, 2.6 * ring, 0]);
+    }
     drum(TEAL, [2.4, 1.8, 0.5], [0, 15.6, 0]);
     drum(LAMP, [1.1, 1.1, 1.8], [0, 16.1, 0]);
     drum(TEAL, [0, 1.9, 1.8], [0, 17.9, 0]);
@@ -64,7 +66,8 @@ const DRAWINGS = {
   },
   pagoda({ drum, box }: Pen) {
     for (let floor = 0; floor < 4; floor++) {
-      const [width, y] = [6 - 1.2 * floor, 3.3 * floor];
+      const width = 6 - 1.2 * floor;
+      const y = 3.3 * floor;
       box(RUST, [width, 2.2, width], [0, y, 0]);
       box(LAMP, [1.4, 1.4, width + 0.1], [0, y + 0.3, 0]);
       drum(TEAL, [3.2 - 0.9 * floor, 6.6 - 1.1 * floor, 1.2], [0, y + 2.2, 0], 4);

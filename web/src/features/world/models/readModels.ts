@@ -22,12 +22,22 @@ const boxOf = (half: number, bottom: number, top: number): Box3 =>
   new Box3(new Vector3(-half, bottom, -half), new Vector3(half, top, half));
 
 export const PARCEL: Limits = {
-  ...{ BYTES: MAX_BYTES.models, TRIANGLES: 20_000, NODES: 2_000, AREA: 8_000, IMAGES: 4, imageSide: 1_024 },
+  BYTES: MAX_BYTES.models,
+  TRIANGLES: 20_000,
+  NODES: 2_000,
+  AREA: 8_000,
+  IMAGES: 4,
+  imageSide: 1_024,
   box: boxOf(PARCEL_METRES / 2, -1, 32),
 };
 /** Limits for a wearable model. Its origin is the top of the avatar's head. */
 export const WEARABLE: Limits = {
-  ...{ BYTES: 262_144, TRIANGLES: 2_000, NODES: 50, AREA: 10, IMAGES: 1, imageSide: 256 },
+  BYTES: 262_144,
+  TRIANGLES: 2_000,
+  NODES: 50,
+  AREA: 10,
+  IMAGES: 1,
+  imageSide: 256,
   box: boxOf(0.5, -0.5, 0.5),
 };
 /** Limits for a parcel's model that has not been positioned and scaled yet. */
@@ -60,7 +70,8 @@ export interface Placed {
  * @throws ContentError if a file is invalid or a limit is exceeded.
  */
 export function readModels(models: readonly Placed[], limits: Limits): readonly Part[] {
-  const [reader, files] = [new Reader(limits), new Map<Uint8Array, Glb>()];
+  const reader = new Reader(limits);
+  const files = new Map<Uint8Array, Glb>();
   try {
     for (const { bytes, place = new Matrix4() } of models) {
       if (!files.has(bytes)) reader.spend("BYTES", bytes.length);
@@ -72,8 +83,11 @@ export function readModels(models: readonly Placed[], limits: Limits): readonly 
     throw error instanceof ContentError ? error : new ContentError("NOT_GLB");
   }
   return reader.parts.map(({ position, normal, color, uv, ...look }) => ({
-    ...{ position: new Float32Array(position), normal: new Float32Array(normal) },
-    ...{ color: new Float32Array(color), uv: new Float32Array(uv), ...look },
+    position: new Float32Array(position),
+    normal: new Float32Array(normal),
+    color: new Float32Array(color),
+    uv: new Float32Array(uv),
+    ...look,
   }));
 }
 
@@ -102,8 +116,9 @@ class Reader {
           new Vector3().fromArray(numbers(scale ?? [1, 1, 1], 3)),
         );
     own.premultiply(parent);
-    if (mesh !== undefined)
+    if (mesh !== undefined) {
       for (const primitive of entry(glb.json.meshes, mesh).primitives) this.addPrimitive(glb, primitive, own);
+    }
     for (const child of children) this.addNode(glb, child, own);
   }
 
@@ -117,8 +132,11 @@ class Reader {
     const [index, normals, colors, uvs] = [indices, attributes.NORMAL, attributes.COLOR_0, attributes.TEXCOORD_0].map(
       (accessor) => (accessor === undefined ? undefined : glb.values(accessor)),
     );
-    const [positions, turn] = [glb.values(attributes.POSITION), new Matrix3().getNormalMatrix(matrix)];
-    const [triangle, normal, { box }] = [new Triangle(), new Vector3(), this.limits];
+    const positions = glb.values(attributes.POSITION);
+    const turn = new Matrix3().getNormalMatrix(matrix);
+    const triangle = new Triangle();
+    const normal = new Vector3();
+    const { box } = this.limits;
     // A mirroring transform flips the winding order, so swap two vertices to restore it.
     const order = matrix.determinant() < 0 ? [0, 2, 1] : [0, 1, 2];
     for (let first = 0; first < 3 * count; first += 3) {
@@ -126,8 +144,9 @@ class Reader {
       for (const [corner, point] of [triangle.a, triangle.b, triangle.c].entries()) {
         const at = corners[corner] as number;
         point.set(positions(at, 0), positions(at, 1), positions(at, 2)).applyMatrix4(matrix);
-        if (!Number.isFinite(point.lengthSq()) || !box.containsPoint(point))
+        if (!Number.isFinite(point.lengthSq()) || !box.containsPoint(point)) {
           throw new ContentError("BOX", `${2 * box.max.x} × ${2 * box.max.z} × ${box.max.y - box.min.y}`);
+        }
         part.position.push(point.x, point.y, point.z);
       }
       this.spend("AREA", triangle.getArea());
@@ -156,8 +175,9 @@ class Reader {
       (each) =>
         each.image === image && each.glows === glows && each.alphaMode === alphaMode && each.opacity === opacity,
     );
-    if (part === undefined)
+    if (part === undefined) {
       this.parts.push((part = { position: [], normal: [], color: [], uv: [], image, glows, alphaMode, opacity }));
+    }
     return { part, tint: glows ? glow : numbers(baseColorFactor, 3) };
   }
 

@@ -50,7 +50,8 @@ export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (
 );
 
 export function ChatForm({ talk }: { readonly talk: Conversation }) {
-  const [typed, count] = [useSignal(""), useComputed(() => talk.others.value.length).value];
+  const typed = useSignal("");
+  const count = useComputed(() => talk.others.value.length).value;
   const isConnected = talk.isConnected.value;
   const submit = (event: Event): void => {
     event.preventDefault();

@@ -17,7 +17,8 @@ import { readWearable } from "./wearable";
 import { accountText } from "../../../account/knownNames";
 
 /** Maximum number of chat lines on screen, and how long each stays visible. */
-const [MAX_LINES, LINE_MS] = [4, 30_000];
+const MAX_LINES = 4;
+const LINE_MS = 30_000;
 /** Minimum interval between lookups of the same visitor's wearable, because the relay rate-limits these requests. */
 const LOOK_UP_MS = 15_000;
 /**
@@ -54,8 +55,9 @@ export type Shown = Pick<Visitor, "account" | "wears">;
  * online.
  */
 export async function relayAmong(origins: readonly string[]): Promise<string> {
-  for (const origin of origins.length > 1 ? origins : [])
+  for (const origin of origins.length > 1 ? origins : []) {
     if (await relayInfo(origin).catch(() => undefined)) return origin;
+  }
   return origins[0] as string;
 }
 
@@ -121,8 +123,9 @@ export class Talk {
   async say(text: string): Promise<void> {
     this.hear({ key: this.visit.key }, text);
     const near = this.others.peek().length;
-    if ((await this.visit.say(text)) < near)
+    if ((await this.visit.say(text)) < near) {
       this.hear({ key: this.visit.key }, t("(Some people did not receive that. Wait a moment.)"));
+    }
   }
 
   /**

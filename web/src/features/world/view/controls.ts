@@ -61,8 +61,9 @@ export class Controls {
       onChange();
     };
     const up = ({ offsetX, offsetY }: PointerEvent): void => {
-      if (finger !== undefined && finger.moved < TAP_PIXELS)
+      if (finger !== undefined && finger.moved < TAP_PIXELS) {
         onTap(new Vector2((2 * offsetX) / canvas.clientWidth - 1, 1 - (2 * offsetY) / canvas.clientHeight));
+      }
       finger = undefined;
     };
     canvas.addEventListener("pointerdown", down, options);
@@ -88,7 +89,8 @@ export class Controls {
       const axes = [...(session?.inputSources ?? [])].find(({ handedness }) => handedness === hand)?.gamepad?.axes;
       return new Vector2(axes?.[2] ?? 0, axes?.[3] ?? 0);
     };
-    const [walk, turn] = [stick("left"), stick("right").x];
+    const walk = stick("left");
+    const turn = stick("right").x;
     // Use snap turning, because smooth turning causes motion sickness in VR.
     if (Math.abs(turn) > STICK.turn && !this.isTurning) this.yaw -= Math.sign(turn) * STICK.radians;
     this.isTurning = Math.abs(turn) > (this.isTurning ? STICK.rest : STICK.turn);

@@ -27,11 +27,13 @@ const STRAIGHT = { premultiplyAlpha: "none" } as const;
  * @param onImage Called for each textured part, once its image has loaded or failed.
  */
 export function meshesOf(parts: readonly Part[], onImage: () => void = () => undefined): Group {
-  const [group, textures] = [new Group(), new Map<Uint8Array, Promise<Texture | undefined>>()];
+  const group = new Group();
+  const textures = new Map<Uint8Array, Promise<Texture | undefined>>();
   for (const { image, glows, alphaMode, opacity, ...attributes } of parts) {
     const geometry = new BufferGeometry();
-    for (const [name, values] of Object.entries(attributes))
+    for (const [name, values] of Object.entries(attributes)) {
       geometry.setAttribute(name, new BufferAttribute(values, name === "uv" ? 2 : 3));
+    }
     const transparent = alphaMode === "BLEND";
     // Blended parts also skip their clear pixels. Exporters often mark leaves as blended, and they would hide each other.
     const alphaTest = alphaMode ? opacity * (transparent ? 0.1 : 0.5) : 0;

@@ -2,7 +2,9 @@ import { DirectionalLight, HemisphereLight, PerspectiveCamera, Scene, Sphere, Ve
 import { boundsOf, type Part } from "../models/readModels";
 import { free, meshesOf } from "./meshes";
 
-const [WIDTH, HEIGHT, DEGREES] = [360, 240, 25];
+const WIDTH = 360;
+const HEIGHT = 240;
+const DEGREES = 25;
 
 /** One renderer is shared by all pictures, because browsers limit the number of WebGL contexts. */
 let renderer: WebGLRenderer | undefined;
@@ -17,10 +19,8 @@ export async function pictureOf(parts: readonly Part[]): Promise<string | undefi
   });
   const { center, radius } = boundsOf(parts).getBoundingSphere(new Sphere());
   const away = (0.9 * radius) / Math.sin((DEGREES * Math.PI) / 360);
-  const [camera, sun] = [
-    new PerspectiveCamera(DEGREES, WIDTH / HEIGHT, away / 10, 2 * away),
-    new DirectionalLight(0xffffff, 2),
-  ];
+  const camera = new PerspectiveCamera(DEGREES, WIDTH / HEIGHT, away / 10, 2 * away);
+  const sun = new DirectionalLight(0xffffff, 2);
   camera.position.copy(center).add(new Vector3(0.6, 0.4, 1).setLength(away));
   camera.lookAt(center);
   sun.position.set(-1, 2, 2);

@@ -110,15 +110,17 @@ function skyOf({ zenith, sky, haze }: typeof DAY): Mesh {
       [0.2, zenith],
       [0.41, sky],
       [0.49, haze],
-    ] as const)
+    ] as const) {
       blend.addColorStop(at, colour);
+    }
     Object.assign(pen, { fillStyle: blend }).fillRect(0, 0, 1, 256);
   });
   return new Mesh(new SphereGeometry(250, 16, 16), new MeshBasicMaterial({ side: BackSide, fog: false, map }));
 }
 
 function groundOf(): Mesh {
-  const [side, street] = [512, (512 * (1 - PARCEL_METRES / PITCH_METRES)) / 2];
+  const side = 512;
+  const street = (512 * (1 - PARCEL_METRES / PITCH_METRES)) / 2;
   const map = painted(side, side, (pen) => {
     Object.assign(pen, { fillStyle: "#dcc7a1" }).fillRect(0, 0, side, side);
     Object.assign(pen, { fillStyle: "#93bd62", strokeStyle: "#f1e4c8", lineWidth: 6 });

@@ -180,7 +180,8 @@ export class Town {
 
   private walk(seconds: number): void {
     const { renderer, camera } = this.stage;
-    const [direction, metres] = [this.controls.read(seconds, renderer.xr.getSession()), METRES_PER_SECOND * seconds];
+    const direction = this.controls.read(seconds, renderer.xr.getSession());
+    const metres = METRES_PER_SECOND * seconds;
     if (direction.length() > 0) this.goal = undefined;
     if (this.workshop || (direction.length() === 0 && this.goal === undefined)) return;
     const ahead = camera.getWorldDirection(new Vector3());
@@ -204,12 +205,15 @@ export class Town {
 
   /** Positions the camera behind the avatar, moving it closer if a wall is in the way. */
   private aim(): void {
-    const [{ rig, camera, renderer }, { yaw, pitch }, cell] = [this.stage, this.controls, this.workshop?.cell];
+    const { rig, camera, renderer } = this.stage;
+    const { yaw, pitch } = this.controls;
+    const cell = this.workshop?.cell;
     rig.position.copy(cell ? new Vector3(cell.x, 0, cell.y).multiplyScalar(PITCH_METRES) : this.walker.position);
     rig.rotation.y = yaw;
     this.me.visible = !renderer.xr.isPresenting;
     if (renderer.xr.isPresenting) return;
-    const [eyes, down] = [new Vector3(0, cell ? -2 : CAMERA.eyes, 0), Math.max(pitch, cell ? 0.3 : -0.15)];
+    const eyes = new Vector3(0, cell ? -2 : CAMERA.eyes, 0);
+    const down = Math.max(pitch, cell ? 0.3 : -0.15);
     const back = new Vector3(0, Math.sin(down), Math.cos(down));
     const wall = cell
       ? undefined
@@ -221,15 +225,17 @@ export class Town {
   }
 
   private tap(point: Vector2): void {
-    const [caster, { position }] = [new Raycaster(), this.walker];
+    const caster = new Raycaster();
+    const { position } = this.walker;
     caster.setFromCamera(point, this.stage.camera);
     // If the tap misses the ground, walk in that direction.
     const target =
       caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
       caster.ray.at(2 * PITCH_METRES, new Vector3());
     const { workshop } = this;
-    if (workshop)
+    if (workshop) {
       return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
+    }
     this.goal = target
       .sub(position)
       .clampLength(0, 2 * PITCH_METRES)

@@ -5,7 +5,8 @@ import { ARRIVAL, type Cell } from "../land/grid";
 export const UP = new Vector3(0, 1, 0);
 const DOWN = new Vector3(0, -1, 0);
 /** The maximum step height, and the distance that an avatar keeps from walls, in metres. */
-const [KNEE, RADIUS] = [0.5, 0.4];
+const KNEE = 0.5;
+const RADIUS = 0.4;
 const BORDER = (EDGE + 0.5) * PITCH_METRES;
 
 /** Handles an avatar's movement and collisions. Walls block it, and it follows the height of stairs and floors. */
@@ -30,7 +31,8 @@ export class Walker {
   step(wanted: Vector3): boolean {
     const knee = this.position.clone().addScaledVector(UP, KNEE);
     const isOpen = (way: Vector3): boolean => {
-      const [length, end] = [way.length(), knee.clone().add(way)];
+      const length = way.length();
+      const end = knee.clone().add(way);
       if (length < wanted.length() / 4 || Math.max(Math.abs(end.x), Math.abs(end.z)) > BORDER) return false;
       return this.reach(knee, way.clone().normalize(), length + RADIUS) === undefined;
     };
