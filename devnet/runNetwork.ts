@@ -166,7 +166,14 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     }
   };
   const game = async (): Promise<void> => {
-    await playOnLayer2(network, webApp.url, (line) => (activity = line.replace("layer 2: ", "")), signal);
+    await playOnLayer2(
+      network,
+      webApp.url,
+      (line) => {
+        activity = line.replace("layer 2: ", "");
+      },
+      signal,
+    );
   };
   const show = async (): Promise<void> => {
     await observer.poll();

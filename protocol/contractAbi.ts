@@ -121,7 +121,8 @@ export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
 
   /** The unchecked ethers `Interface`. Use it only if a name or a selector is not known until run time. */
   get dynamic(): Interface {
-    return (this.parsed ??= new Interface(this.signatures));
+    this.parsed ??= new Interface(this.signatures);
+    return this.parsed;
   }
 
   encodeFunctionData(name: FunctionTaking<Abi, []>): string;

@@ -202,7 +202,9 @@ function initCommand(): Command {
     });
 }
 
-const exit = (code: number): void => void (process.exitCode = code);
+const exit = (code: number): void => {
+  process.exitCode = code;
+};
 
 const program = new Command("relayer").description(
   "Signs and delivers cross-chain messages, and runs the layer 2 and watchtower roles.",

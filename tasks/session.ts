@@ -94,7 +94,10 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   };
   // The accounts are cached, so that the user is prompted for a keystore's password only once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
-  const signers = (): Promise<readonly TaskSigner[]> => (accounts ??= accountsOf(hre, live, chainId, process.env));
+  const signers = (): Promise<readonly TaskSigner[]> => {
+    accounts ??= accountsOf(hre, live, chainId, process.env);
+    return accounts;
+  };
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
   const named = new NamedAccounts(hre.ethers.provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);

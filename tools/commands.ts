@@ -62,7 +62,9 @@ async function main(): Promise<number> {
 
 if (require.main === module) {
   main().then(
-    (code) => (process.exitCode = code),
+    (code) => {
+      process.exitCode = code;
+    },
     (error: unknown) => {
       console.error((error as Error).message);
       process.exitCode = 1;

@@ -62,7 +62,8 @@ class BalancedProvider extends JsonRpcApiProvider {
   }
 
   override _detectNetwork(): Promise<Network> {
-    return (this.chain ??= this.endpoint.send("eth_chainId", []).then((id) => Network.from(BigInt(id as string))));
+    this.chain ??= this.endpoint.send("eth_chainId", []).then((id) => Network.from(BigInt(id as string)));
+    return this.chain;
   }
 
   override async send(method: string, given: readonly unknown[] | Record<string, unknown>): Promise<unknown> {

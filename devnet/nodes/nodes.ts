@@ -153,8 +153,12 @@ async function start(
     stdio: ["ignore", "ignore", "pipe"],
   });
   let errors = "";
-  child.stderr?.on("data", (data: Buffer) => (errors = (errors + data.toString()).slice(-4_000)));
-  child.on("error", (error) => (errors += error.message));
+  child.stderr?.on("data", (data: Buffer) => {
+    errors = (errors + data.toString()).slice(-4_000);
+  });
+  child.on("error", (error) => {
+    errors += error.message;
+  });
   endWithParent(child, cleanUp);
 
   const url = `http://127.0.0.1:${port}`;

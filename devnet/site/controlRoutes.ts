@@ -32,8 +32,12 @@ export function controlRoutes(app: FastifyInstance, controls: () => Controls | u
     mutex
       .runExclusive(() => work(present))
       .then(
-        () => (jobs[job] = { isDone: true }),
-        (error: unknown) => (jobs[job] = { isDone: true, failure: String(error).slice(0, 300) }),
+        () => {
+          jobs[job] = { isDone: true };
+        },
+        (error: unknown) => {
+          jobs[job] = { isDone: true, failure: String(error).slice(0, 300) };
+        },
       );
     return { job };
   };

@@ -99,7 +99,10 @@ export async function startFront(port = PORT): Promise<Front> {
     url: origin,
     filesOrigin,
     respondedAt: Date.now(),
-    done: (name) => steps.forEach((step) => (step.done ||= step.name === name)),
+    done: (name) =>
+      steps.forEach((step) => {
+        step.done ||= step.name === name;
+      }),
     async open(site, controls) {
       network = (await (await fetch(`${site.url}/network`)).json()) as ReadyNetwork;
       opened = { site, controls };

@@ -119,7 +119,10 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       site,
       tokens,
       stop,
-      stockShop: () => (stocked ??= stockHeist(webApp.url, shopkeeper.privateKey)),
+      stockShop: () => {
+        stocked ??= stockHeist(webApp.url, shopkeeper.privateKey);
+        return stocked;
+      },
       seed: seederOf(apps, { network, tokens, fund, site: webApp.url, deploymentPath }),
     };
   } catch (error) {

@@ -13,7 +13,9 @@ declare const GAME_ID: number;
 const STAKE = parseEther("0.01");
 const server: Server = { origin: SITE, fetcher: (url, init) => fetch(url, init) };
 const cells = [...document.querySelectorAll("button")];
-const say = (text: string): void => void (document.querySelector("output")!.textContent = text);
+const say = (text: string): void => {
+  document.querySelector("output")!.textContent = text;
+};
 
 async function main(): Promise<void> {
   // The one call. The first time it leaves for the site's portal, which sends the player back here.
@@ -32,7 +34,9 @@ async function main(): Promise<void> {
   const rules = await rulesOfCode(game.code, game.callGas);
   const forcing = forcingAt(server, network, session);
   const table = new Table({ api: player.api, player, session, agreed: ticket, rules, store, forcing, onView: show });
-  cells.forEach((cell, at) => (cell.onclick = () => table.play({ move: toBeHex(at, 1) })));
+  cells.forEach((cell, at) => {
+    cell.onclick = () => table.play({ move: toBeHex(at, 1) });
+  });
   await watch(server, table, session, signal);
 }
 

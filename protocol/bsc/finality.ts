@@ -85,7 +85,10 @@ export class BscFinality {
   epochsAhead(count: number): readonly number[] {
     const lengths = epochLengthsFrom(this.schedule, timeOf(this.followed));
     let number = numberOf(this.followed);
-    return Array.from({ length: count }, () => (number += Math.min(...lengths.map((each) => each - (number % each)))));
+    return Array.from({ length: count }, () => {
+      number += Math.min(...lengths.map((each) => each - (number % each)));
+      return number;
+    });
   }
 
   /** First block whose finality the known sets can prove. */

@@ -45,10 +45,10 @@ export function scheduleOf(forks: readonly Fork[] = [], epochLength = BSC_RULES.
   let rules = { ...BSC_RULES, epochLength };
   return [
     rules,
-    ...forks.map(
-      ({ time, epochLength = rules.epochLength, voteInterval = rules.voteInterval }) =>
-        (rules = { time, epochLength, voteInterval }),
-    ),
+    ...forks.map(({ time, epochLength = rules.epochLength, voteInterval = rules.voteInterval }) => {
+      rules = { time, epochLength, voteInterval };
+      return rules;
+    }),
   ];
 }
 

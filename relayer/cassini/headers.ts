@@ -201,7 +201,8 @@ function recordsOf(
     const header = headerInterval === 0n ? undefined : headerAt(lane, first, state, settled.state);
     if (header !== undefined) {
       records.push({ cursor: first, epoch: state.epoch, headerInterval, messages, results, header });
-      [messages, results] = [[], []];
+      messages = [];
+      results = [];
     }
     const last = headerInterval === 0n ? stretch.to : stretch.to - (stretch.to % headerInterval);
     settled = { block: last, state, resultCount };

@@ -156,7 +156,8 @@ export class RollupRunner {
 
   private async follow(signal: AbortSignal): Promise<void> {
     const { rollup, snapshots, emit } = this.deps;
-    const running = (this.running ??= await this.assemble(signal));
+    this.running ??= await this.assemble(signal);
+    const running = this.running;
     try {
       await running.node.step(signal);
     } catch (error) {
@@ -232,7 +233,8 @@ export class RollupRunner {
     const { view, queue, codes } = this.readers;
     const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);
-    const batches = (this.batchReader ??= new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver }));
+    this.batchReader ??= new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
+    const batches = this.batchReader;
     const block = await reader.finalized(signal);
     const begun = await new StartingState({
       ...this.deps,

@@ -5,7 +5,9 @@ import { peerRequest, type PeerRequest, type PeerSettings } from "./peerRequest"
 export class PeerList {
   private registered: readonly string[] | undefined;
   private onAnnounced = (): void => undefined;
-  private readonly announced = new Promise<void>((resolve) => (this.onAnnounced = resolve));
+  private readonly announced = new Promise<void>((resolve) => {
+    this.onAnnounced = resolve;
+  });
   private listener: ((peerUrls: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Required<PeerSettings>) {}

@@ -130,7 +130,13 @@ export class Store extends Repositories {
   async transaction<T>(step: (repositories: Repositories) => Promise<T>): Promise<T> {
     let attested = false;
     const { db, kind } = this.engine;
-    const result = await db.transaction().execute((tx) => step(new Repositories(tx, kind, () => (attested = true))));
+    const result = await db.transaction().execute((tx) =>
+      step(
+        new Repositories(tx, kind, () => {
+          attested = true;
+        }),
+      ),
+    );
     if (attested) this.announce();
     return result;
   }

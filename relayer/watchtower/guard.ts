@@ -72,7 +72,8 @@ export class ChannelGuard {
     const epoch = clock.now() - clock.monotonic();
     // Due times are wall-clock times: after the clock was set back, all channels must be polled again.
     if (this.term !== signal || epoch < this.epoch - CLOCK_STEP_MS) this.cursor = undefined;
-    [this.term, this.epoch] = [signal, epoch];
+    this.term = signal;
+    this.epoch = epoch;
     if (this.cursor === undefined) {
       await store.channels.makeDue(this.chain);
       this.cursor = number;

@@ -18,7 +18,10 @@ export class Throttle<Value> {
 
   pass(key: string, value: Value): void {
     const pause = this.pauses.get(key);
-    if (pause !== undefined) return void (pause.held = { value });
+    if (pause !== undefined) {
+      pause.held = { value };
+      return;
+    }
     this.pauses.set(key, { timer: setTimeout(() => this.resume(key), this.intervalMs).unref() });
     this.emit(key, value);
   }

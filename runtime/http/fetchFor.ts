@@ -20,7 +20,9 @@ export const serviceFetch: Fetch = (url, { method, headers, body, signal }) =>
       const status = response.statusCode ?? 0;
       let text = "";
       // Read the body at once, so that the connection is reused even if the caller ignores it.
-      response.setEncoding("utf8").on("data", (chunk: string) => (text += chunk));
+      response.setEncoding("utf8").on("data", (chunk: string) => {
+        text += chunk;
+      });
       response.on("end", () => resolve({ ok: status >= 200 && status < 300, status, text: async () => text }));
       response.on("error", reject);
     });

@@ -224,7 +224,9 @@ export class SocketServer {
     this.handler.opened?.(id, client, request);
     // Each connection has its own timer, because pinging thousands of them in one turn would delay every message.
     const pulse = setInterval(() => ping(connection), PING_MS).unref();
-    socket.on("pong", () => (connection.alive = true));
+    socket.on("pong", () => {
+      connection.alive = true;
+    });
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
     });

@@ -26,7 +26,9 @@ export function standardOutput(): LogOutput {
   let attemptsLeft = Number.POSITIVE_INFINITY;
   let dropListener: () => void = () => undefined;
   let readListener: (dropped: number) => void = () => undefined;
-  process.once("exit", () => (attemptsLeft = LAST_ATTEMPTS));
+  process.once("exit", () => {
+    attemptsLeft = LAST_ATTEMPTS;
+  });
   const destination = pino.destination({
     // Accessing the stream makes Node.js open a pipe in non-blocking mode.
     dest: process.stdout.fd,
@@ -52,8 +54,12 @@ export function standardOutput(): LogOutput {
       isWaiting = true;
       destination.write(line);
     },
-    onDrop: (listener) => void (dropListener = listener),
-    onRead: (listener) => void (readListener = listener),
+    onDrop: (listener) => {
+      dropListener = listener;
+    },
+    onRead: (listener) => {
+      readListener = listener;
+    },
     async close() {
       for (let waited = 0; isWaiting && waited < FLUSH_MS; waited += 20) await delay(20);
       isClosed = true;

@@ -95,7 +95,8 @@ export class ThreadLink<Other extends Offered> {
    * other thread made, and resolves when those have finished.
    */
   async end(cause: unknown): Promise<void> {
-    const ended = (this.ended ??= new ThreadEnded(cause));
+    this.ended ??= new ThreadEnded(cause);
+    const ended = this.ended;
     for (const { reject } of this.asked.values()) reject(ended);
     const responding = [...this.responding.values()];
     for (const { abort } of responding) abort?.abort(ended);

@@ -140,10 +140,12 @@ export class OpenTransaction {
       await setImmediate();
     }
     this.current = row;
-    this.missing = this.rejected = this.putOff = this.alerted = undefined;
+    this.rejected = this.putOff = this.alerted = undefined;
+    this.missing = this.rejected;
     this.isTaken = false;
     this.wasTaken = this.latest !== undefined;
-    this.restsUntil = this.signsFrom = Number.NEGATIVE_INFINITY;
+    this.signsFrom = Number.NEGATIVE_INFINITY;
+    this.restsUntil = this.signsFrom;
     this.bumps = 0;
     this.start();
   }
@@ -195,7 +197,11 @@ export class OpenTransaction {
     const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
     if (raised !== undefined) {
       // Count the replacement only once it is signed, so that a signer's outage does not use up the allowed number.
-      return this.advance(() => this.replace("call", raised, "bumped", signal, () => (this.bumps += 1)));
+      return this.advance(() =>
+        this.replace("call", raised, "bumped", signal, () => {
+          this.bumps += 1;
+        }),
+      );
     }
     const noop = bumpedFees(latest, fees, policy, "noop");
     if (noop !== undefined) return this.advance(() => this.replace("noop", noop, "given_up", signal));
@@ -260,9 +266,11 @@ export class OpenTransaction {
 
   /** Records that a pool accepted the latest attempt; from now on it can be stuck. */
   private take(): void {
-    this.rejected = this.putOff = undefined;
+    this.putOff = undefined;
+    this.rejected = undefined;
     if (this.isTaken) return;
-    this.isTaken = this.wasTaken = true;
+    this.wasTaken = true;
+    this.isTaken = true;
     this.takenAt = this.deps.clock.monotonic();
     this.alerted = undefined;
   }

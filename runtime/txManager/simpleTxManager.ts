@@ -202,7 +202,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
     if (receipt?.isAgreed === true) return conclude(receipt);
 
     const now = clock.monotonic();
-    const missing = (transaction.missing ??= { since: now, askAt: now + limits.displacedMs });
+    transaction.missing ??= { since: now, askAt: now + limits.displacedMs };
+    const missing = transaction.missing;
     if (now < missing.askAt) return;
     missing.askAt = now + limits.rebroadcastMs;
     const user = await this.receipts.userOf(row, signal);

@@ -40,7 +40,9 @@ export async function withNote(
 ) {
   const options: { note?: Uint8Array; reveals?: boolean } = {};
   const move = await make({
-    keep: async (commitment, secret) => void (options.note = hexToBytes(commitment + secret.slice(2))),
+    keep: async (commitment, secret) => {
+      options.note = hexToBytes(commitment + secret.slice(2));
+    },
     find(commitment) {
       options.reveals = true;
       return secretsOf(table).find(commitment);

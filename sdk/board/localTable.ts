@@ -83,7 +83,9 @@ export class LocalTable {
       if ((nonce ?? own) !== own) return "BUSY";
       const next = await this.rules.play(hexToBytes(this.state), BigInt(seat), hexToBytes(move));
       if (next === undefined) return "ILLEGAL";
-      [this.state, this.notes[seat], this.nonces[seat]] = [bytesToHex(next), note ?? this.notes[seat], own + 1];
+      this.state = bytesToHex(next);
+      this.notes[seat] = note ?? this.notes[seat];
+      this.nonces[seat] = own + 1;
       return void (await this.show(seat));
     });
   }

@@ -109,7 +109,9 @@ export class WatchtowerFeed {
    * `onError`, and the next call tries again.
    */
   push(): void {
-    this.sending ??= this.send().finally(() => (this.sending = undefined));
+    this.sending ??= this.send().finally(() => {
+      this.sending = undefined;
+    });
   }
 
   /** Like `push`, but waits until the upload has finished. It also resolves if the upload fails. */

@@ -71,7 +71,8 @@ export class Chat {
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly options: ChatOptions) {
-    [this.key, this.lists] = [getPublicKey(options.secret), new Lists(options.secret)];
+    this.key = getPublicKey(options.secret);
+    this.lists = new Lists(options.secret);
     this.seen = options.seen ?? NEWEST;
   }
 
@@ -299,7 +300,8 @@ export class Chat {
         // Decrypting a message takes milliseconds, so yield to keep the user interface responsive.
         await new Promise((resolve) => setTimeout(resolve));
       }
-      [before, this.oldest] = [next, Math.min(next, this.oldest)];
+      before = next;
+      this.oldest = Math.min(next, this.oldest);
     }
     await this.loadProfiles();
   }

@@ -63,7 +63,8 @@ export class Lists {
     if (isOwn) {
       const tags = parseJson(entriesSchema, this.open(this.key, event.content)) ?? [];
       const entries = [...keysIn(tags), ...(slot === FRIENDS ? [] : valuesOf(tags, "team"))];
-      return void (this.entries[slot as ListName] = entries.slice(0, CHAT_LIMITS.entries));
+      this.entries[slot as ListName] = entries.slice(0, CHAT_LIMITS.entries);
+      return;
     }
     const { pubkey: creator, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];

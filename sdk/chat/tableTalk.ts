@@ -97,7 +97,8 @@ export class TableTalk {
     if (!this.neighbours.has(from) && frame.asks && this.neighbours.size < this.seats.others.length) await this.greet();
     const neighbour = this.neighbours.get(from);
     if (neighbour === undefined || frame.time <= neighbour.time) return;
-    [neighbour.allows, neighbour.time] = [frame.allows, frame.time];
+    neighbour.allows = frame.allows;
+    neighbour.time = frame.time;
     const { phrase, text } = frame;
     if (phrase !== undefined) this.add({ account: neighbour.account, phrase });
     else if (text !== undefined && this.takesText(from)) this.add({ account: neighbour.account, text });
@@ -116,7 +117,8 @@ export class TableTalk {
 
   private async send(keys: readonly string[], said: Said): Promise<boolean> {
     const { table, chat } = this;
-    const time = (this.time = Math.max(Date.now(), this.time + 1));
+    const time = Math.max(Date.now(), this.time + 1);
+    this.time = time;
     const sent = keys
       .filter((key) => !chat.lists.entries.blocked.includes(key))
       .map((key) => chat.sendLine(key, JSON.stringify({ table, time, allows: this.allowsTo(key), ...said })));

@@ -50,7 +50,10 @@ async function show(): Promise<void> {
   const failure = add(document.body, "p");
   const main = add(document.body, "main");
   failure.role = "alert";
-  const rules = await explainedRules(compiled, ({ message }) => void (failure.textContent = message));
+  const rules = await explainedRules(compiled, ({ message }) => {
+    failure.textContent = message;
+    return undefined;
+  });
   const seats = Number(
     menu(
       form,
@@ -95,7 +98,9 @@ async function show(): Promise<void> {
   });
   const showAll = (positions: readonly Position[]): void => {
     const [first] = positions as [Position];
-    void describe(rules, first).then((text) => (status.textContent = text));
+    void describe(rules, first).then((text) => {
+      status.textContent = text;
+    });
     const names = positions.map((_, seat) => `Seat ${seat + 1}`);
     boards.forEach((board, seat) =>
       board.show({ ...(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }), names }),

@@ -8,7 +8,10 @@ export function allowance(max: number): () => boolean {
   let since = performance.now();
   let used = 0;
   return () => {
-    if (performance.now() - since > WINDOW_MS) [since, used] = [performance.now(), 0];
+    if (performance.now() - since > WINDOW_MS) {
+      since = performance.now();
+      used = 0;
+    }
     return ++used <= max;
   };
 }

@@ -122,7 +122,8 @@ export class RelayLink {
   close(): void {
     const { socket } = this;
     this.closings++;
-    [this.socket, this.isConnected] = [undefined, false];
+    this.socket = undefined;
+    this.isConnected = false;
     clearTimeout(this.timer);
     socket?.close();
     for (const settle of this.deliveries.values()) settle("lost");
@@ -135,7 +136,8 @@ export class RelayLink {
 
   private connect(): void {
     const socket = socketAt(this.server, NOSTR_PATH);
-    [this.socket, this.proof] = [socket, undefined];
+    this.socket = socket;
+    this.proof = undefined;
     this.timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
     socket.addEventListener("error", () => undefined);
     socket.addEventListener("close", () => this.socket === socket && this.retry());
@@ -170,7 +172,9 @@ export class RelayLink {
       clearTimeout(this.timer);
       this.isConnected = true;
       // Reset the backoff only after the connection has stayed up for a while.
-      this.timer = setTimeout(() => (this.retryMs = FIRST_RETRY_MS), RESPONSE_TIMEOUT_MS);
+      this.timer = setTimeout(() => {
+        this.retryMs = FIRST_RETRY_MS;
+      }, RESPONSE_TIMEOUT_MS);
       this.handlers.onState(true);
     } else if (frame?.[0] === "NEAR") this.handlers.onNear?.(frame);
     else if (frame?.[0] === "EVENT") this.take(frame[2]);

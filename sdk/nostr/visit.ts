@@ -160,7 +160,8 @@ export class Visit {
   }
 
   private changeState(isConnected: boolean): void {
-    [this.sentPose, this.sentCard] = [undefined, "null"];
+    this.sentPose = undefined;
+    this.sentCard = "null";
     if (isConnected) this.sendChanges();
     else this.sight.update(["NEAR", [], []]);
     this.handlers.onState(isConnected);
@@ -179,7 +180,8 @@ export class Visit {
     if (poseText === this.sentPose && cardText === this.sentCard) return;
     if (cardText !== this.sentCard) this.link.send("SHOW", card);
     if (poseText !== this.sentPose) this.link.send("POSE", this.pose);
-    [this.sentPose, this.sentCard] = [poseText, cardText];
+    this.sentPose = poseText;
+    this.sentCard = cardText;
     this.throttle = setTimeout(() => this.sendChanges(), SIGHT.tickMs);
   }
 
@@ -212,7 +214,9 @@ export class Visit {
         if (delivery === "taken") {
           return await Promise.race([
             response,
-            new Promise<undefined>((end) => (timer = setTimeout(() => end(undefined), RESPONSE_TIMEOUT_MS))),
+            new Promise<undefined>((end) => {
+              timer = setTimeout(() => end(undefined), RESPONSE_TIMEOUT_MS);
+            }),
           ]);
         }
         if (delivery === "lost" && this.link.isConnected) break;

@@ -38,7 +38,8 @@ const clients = new WeakMap<Fetch, Record<string, Held>>();
 function heldBy({ fetcher, origin }: SiteClient): Held {
   const byOrigin = clients.get(fetcher) ?? {};
   clients.set(fetcher, byOrigin);
-  return (byOrigin[origin] ??= {});
+  byOrigin[origin] ??= {};
+  return byOrigin[origin];
 }
 
 const hasToken = (url: string): boolean => new RegExp(`[?&]${TOKEN_PARAMETER}=`).test(url);
@@ -66,7 +67,9 @@ async function renew(server: SiteClient, rejected: string | undefined): Promise<
         held.token = token;
         return server.tokenStore?.put(storedName(server), token);
       })
-      .finally(() => (held.purchase = undefined)));
+      .finally(() => {
+        held.purchase = undefined;
+      }));
   }
   return held.token;
 }
@@ -87,7 +90,8 @@ export async function withToken<Result>(
   if (server.isAnonymous) return send({}, false);
   const held = heldBy(server);
   const stored = held.token ?? (server.tokenStore && (await server.tokenStore.get(storedName(server))));
-  let token = (held.token ??= stored);
+  held.token ??= stored;
+  let token = held.token;
   for (let repeats = 0; ; repeats++) {
     const result = await send(token === undefined ? {} : { authorization: `Bearer ${token}` }, repeats > 0);
     const code = errorOf(result);

@@ -79,7 +79,8 @@ export class EngineSeat {
     ) {
       return "BUSY";
     }
-    const matchmaking = (this.matchmaking = new AbortController());
+    const matchmaking = new AbortController();
+    this.matchmaking = matchmaking;
     try {
       const fast = await fastStake(player.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {

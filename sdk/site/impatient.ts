@@ -42,13 +42,20 @@ export function impatient<Value>(
       if (isRunning && isHurried()) return giveUp();
       const reading = late ?? source();
       late = undefined;
-      const done = (): void => (stopWaiting = void clearTimeout(timer));
+      const done = (): void => {
+        stopWaiting = void clearTimeout(timer);
+      };
       stopWaiting = () => {
         if (!isHurried()) return;
         done();
-        [late, isRunning] = [reading, true];
-        const settled = reading.finally(() => (isRunning = false));
-        settled.then(onLate, () => (late = undefined));
+        late = reading;
+        isRunning = true;
+        const settled = reading.finally(() => {
+          isRunning = false;
+        });
+        settled.then(onLate, () => {
+          late = undefined;
+        });
         giveUp();
       };
       const timer = setTimeout(stopWaiting, hasNews() ? 0 : WAIT_MS);

@@ -263,7 +263,8 @@ class Seat {
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
     this.issued = undefined;
-    return (this.table = undefined);
+    this.table = undefined;
+    return this.table;
   }
 
   /** Returns layer 1's time. The lobby's is as trustworthy as that of the `/rpc` route, which the same server serves. */

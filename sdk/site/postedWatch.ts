@@ -73,12 +73,17 @@ export class PostedWatch {
     this.isOld ||= this.source === "witness" && this.table === undefined;
     if (!this.isOld && !isUrgent && (!hasBegun || performance.now() < this.readAt + COMPARE_MS)) return false;
     const before = this.table;
-    [this.isOld, this.readAt] = [false, performance.now()];
+    this.isOld = false;
+    this.readAt = performance.now();
     this.table = await this.sources[this.source]?.().catch(() => {
-      [this.isOld, this.source] = [true, "posted"];
+      this.isOld = true;
+      this.source = "posted";
       return before;
     });
-    if (this.table !== undefined && isFast(this.table)) [this.isFast, this.table] = [true, undefined];
+    if (this.table !== undefined && isFast(this.table)) {
+      this.isFast = true;
+      this.table = undefined;
+    }
     return this.table !== undefined && !this.history.get(this.table.progress)?.includes(this.table.state);
   }
 
@@ -90,7 +95,10 @@ export class PostedWatch {
   async callWitness(): Promise<boolean> {
     if (this.source === "witness" || this.sources.witness === undefined) return false;
     const table = await this.sources.witness().catch(() => null);
-    if (table !== null) [this.source, this.table] = ["witness", table];
+    if (table !== null) {
+      this.source = "witness";
+      this.table = table;
+    }
     return table !== null;
   }
 

@@ -266,7 +266,8 @@ export class Table {
       let again = false;
       try {
         again = await this.step();
-        [failures, this.isForceWanted] = [0, false];
+        failures = 0;
+        this.isForceWanted = false;
         if ((this.view.unavailableSince ?? this.view.delay ?? this.view.rejection) !== undefined) {
           this.show({ unavailableSince: undefined, delay: undefined, rejection: undefined });
         }
@@ -367,7 +368,8 @@ export class Table {
 
   /** Retries the pending move now and, if the sequencer fails again, forces it without waiting for `afterMs`. */
   forceNow(): void {
-    [this.isForceWanted, this.forceAt] = [true, 0];
+    this.isForceWanted = true;
+    this.forceAt = 0;
     this.wake();
   }
 
@@ -419,13 +421,16 @@ export class Table {
     const { pending } = this;
     const isReady = pending !== undefined && (pending.reveals !== true || this.posted.isFast) && !this.view.differs;
     const sent = isReady ? this.send() : undefined;
-    await sent?.catch(() => (this.isOld = true));
+    await sent?.catch(() => {
+      this.isOld = true;
+    });
     const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
     // Read the posted state first, because an honest sequencer is never behind a batch posted before it was queried.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
     const isPostedNew = player !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
     const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.reported);
-    [this.pushed, this.isOld] = [undefined, false];
+    this.pushed = undefined;
+    this.isOld = false;
     this.reported = known ?? (await this.read());
     const { session: found, finalState } = this.reported;
     this.dropOlderPush();
@@ -507,7 +512,10 @@ export class Table {
     const open = isElsewhere ? undefined : this.saved.find((each) => each.nonce === nonce && !each.isReplaced);
     const next = open && (await this.after(session, seat as number, open.move));
     this.pending = next === undefined ? undefined : open;
-    if (next === undefined) [this.signed, this.heldSince] = [undefined, undefined];
+    if (next === undefined) {
+      this.signed = undefined;
+      this.heldSince = undefined;
+    }
     const note = this.pending?.note ?? noteAfter(this.saved, nonce, session.state);
     const { seats } = session;
     const state = next ?? session.state;
@@ -557,10 +565,11 @@ export class Table {
     const awaitsCertificate = pending.reveals === true && !(await this.mayReveal(session, seat, pending.move));
     if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
     if (awaitsCertificate) return undefined;
-    return (this.signed = {
+    this.signed = {
       for: pending,
       bytes: await player.account.signMove(session, seat, getBytes(pending.move)),
-    });
+    };
+    return this.signed;
   }
 
   /**

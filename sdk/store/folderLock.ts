@@ -64,7 +64,8 @@ export class FolderLock {
   }
 
   release(): Promise<void> {
-    return (this.released ??= this.unlock());
+    this.released ??= this.unlock();
+    return this.released;
   }
 }
 

@@ -110,7 +110,9 @@ export function keepConnected(
     if (transport.isClosed) return;
     const socket = connect();
     // Reset the backoff on a message rather than on open, because a server may accept connections only to close them.
-    socket.addEventListener("message", () => (waitMs = FIRST_RETRY_MS));
+    socket.addEventListener("message", () => {
+      waitMs = FIRST_RETRY_MS;
+    });
     // A failing socket also closes, and `close` starts the next attempt.
     socket.addEventListener("error", () => undefined);
     let isOver = false;

@@ -94,7 +94,8 @@ export class FileServer {
       const { wants, banned } = await this.world.all();
       return { wants: [...wants, ...(await this.games.wants())], banned };
     };
-    [this.store, this.bans] = [new FileStore(bucket, clock), new Bans(settings.denylist)];
+    this.store = new FileStore(bucket, clock);
+    this.bans = new Bans(settings.denylist);
     this.catalog = new Catalog(ports, this.bans, clock, changed);
     this.world = new WorldFiles(this.catalog, this.store, this.bans, settings.owner);
     this.games = new GameFiles(this.store, settings, chain, changed);

@@ -73,7 +73,8 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
   const app = createHttpApi(settings.proxies, ports.log, settings.tokenSecretFile);
   serializePipelinedRequests(app);
   serveMetrics(app);
-  [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
+  app.server.requestTimeout = uploadMs(MAX_FILE_BYTES);
+  app.server.timeout = IDLE_TIMEOUT_MS;
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
     reply.headers(FILE_SERVER_HEADERS);

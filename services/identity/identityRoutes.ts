@@ -54,7 +54,10 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   const count = (request: FastifyRequest): void => {
     if (!writes.allows(clientOf(request))) throw rateLimited();
   };
-  const countWrite = (request: FastifyRequest): Promise<void> => (count(request), beforeWrite());
+  const countWrite = (request: FastifyRequest): Promise<void> => {
+    count(request);
+    return beforeWrite();
+  };
   // An attacker can send a new Host header with every request, so a new issuer counts as a write.
   const issuerOf = (request: FastifyRequest) => deps.issuerOf(request, () => count(request));
   const post = <Body extends z.ZodType>(

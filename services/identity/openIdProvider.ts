@@ -126,7 +126,9 @@ function configurationOf(library: Library, deps: ProviderDeps): Configuration {
     interactions: { url: (_context, { uid }) => INTERACTION + uid },
     findAccount: (_context, sub) => ({ accountId: sub, claims: () => ({ sub }) }),
     expiresWithSession: () => false,
-    renderError: (context, error) => void (context.body = error),
+    renderError: (context, error) => {
+      context.body = error;
+    },
   };
 }
 

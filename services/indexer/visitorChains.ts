@@ -35,7 +35,9 @@ export function visitorChains(
     const epochHash = (number: number): Promise<string> => {
       if (last?.number === number && clock.monotonic() < last.until) return last.hash;
       const read = { number, hash: reader.block(BigInt(number), closing).then(({ hash }) => hash), until: Infinity };
-      read.hash.catch(() => (read.until = clock.monotonic() + RETRY_MS));
+      read.hash.catch(() => {
+        read.until = clock.monotonic() + RETRY_MS;
+      });
       return (last = read).hash;
     };
     return { config, gateway, epochHash, rpc: new VisitorRpc(config.visitorUrls, budget) };

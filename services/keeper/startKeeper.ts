@@ -45,7 +45,13 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
       addRoutes?.(api, deps, address, closing.signal);
       if (open !== undefined) workers.push(await open(deps, address));
     }
-    closables.unshift({ name: "api", close: () => (closing.abort(), api.close()) });
+    closables.unshift({
+      name: "api",
+      close: () => {
+        closing.abort();
+        return api.close();
+      },
+    });
     const onError = (error: unknown): void => log.warn({ error }, "keeper round failed");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);

@@ -52,9 +52,9 @@ export function holdingsAt(
     async holds(given, item, caller) {
       const account = given.toLowerCase();
       let failure: unknown;
-      const balance = await viewFor(caller)("balanceOf", account, item).catch(
-        (error: unknown) => void (failure = error),
-      );
+      const balance = await viewFor(caller)("balanceOf", account, item).catch((error: unknown) => {
+        failure = error;
+      });
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
       if (isRateLimited(failure)) throw failure;
       // Omit the cause, because it may quote the RPC URL, which may contain an API key.

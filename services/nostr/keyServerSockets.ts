@@ -39,5 +39,9 @@ export function remoteSocket(url: string): SocketLike {
     isAlive = false;
     socket.ping();
   }, PING_MS).unref();
-  return socket.on("pong", () => (isAlive = true)).on("close", () => clearInterval(timer));
+  return socket
+    .on("pong", () => {
+      isAlive = true;
+    })
+    .on("close", () => clearInterval(timer));
 }

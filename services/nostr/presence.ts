@@ -62,7 +62,8 @@ export class Presence {
   }
 
   private tick(): void {
-    [this.timer, this.tickAt] = [undefined, performance.now() + SIGHT.tickMs];
+    this.timer = undefined;
+    this.tickAt = performance.now() + SIGHT.tickMs;
     const all = [...this.figures.values()];
     const ranks = new Uint32Array(all.length);
     for (const viewer of all) {
@@ -71,7 +72,8 @@ export class Presence {
       const introductions = near.map(({ introduction }) => introduction);
       const updates = introductions.filter((introduction) => !viewer.known.has(introduction));
       if (poses === viewer.poses && updates.length === 0) continue;
-      [viewer.poses, viewer.known] = [poses, new Set(introductions)];
+      viewer.poses = poses;
+      viewer.known = new Set(introductions);
       viewer.send(`["NEAR",[${poses}],[${updates.join()}]]`);
     }
   }

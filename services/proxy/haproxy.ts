@@ -30,7 +30,9 @@ export class Haproxy {
     say: (text: string) => void,
   ) {
     let output = "";
-    const keep = (more: string): void => void (output = (output + more).slice(-KEPT_OUTPUT));
+    const keep = (more: string): void => {
+      output = (output + more).slice(-KEPT_OUTPUT);
+    };
     child.stderr?.setEncoding("utf8").on("data", keep).on("data", say);
     child.on("error", ({ message }) => keep(`${message}. Install HAProxy 2.6 or later, and add it to PATH.`));
     this.exited = new Promise((resolve) =>

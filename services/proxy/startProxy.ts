@@ -44,7 +44,9 @@ class ReverseProxy {
   private haproxy: Haproxy | undefined;
   private served: Certificate | undefined;
   private fail: (error: unknown) => void = () => undefined;
-  private readonly failure = new Promise<unknown>((resolve) => (this.fail = resolve));
+  private readonly failure = new Promise<unknown>((resolve) => {
+    this.fail = resolve;
+  });
 
   constructor(
     private readonly config: ProxyConfig,
@@ -66,7 +68,8 @@ class ReverseProxy {
       },
       (output) => this.log.warn({ output: output.trim() }, "message from HAProxy"),
     );
-    [this.haproxy, this.served] = [haproxy, found];
+    this.haproxy = haproxy;
+    this.served = found;
     void haproxy.exited.then((output) => this.haproxy === haproxy && this.fail(new Error(`HAProxy exited. ${output}`)));
   }
 

@@ -32,7 +32,8 @@ export class IndexerFeed {
       .catch(() => undefined)
       .then(() => {
         clearTimeout(idleTimer);
-        [this.connection, this.wasLost] = [undefined, true];
+        this.connection = undefined;
+        this.wasLost = true;
       });
   }
 

@@ -27,7 +27,12 @@ export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: rea
     const reject = (): void => rejectUpgrade(socket, 502);
     const sent = request(nostr, { path: NOSTR_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
     sent.on("error", reject).on("timeout", reject).end();
-    open.add(socket.on("error", end).once("close", () => (open.delete(socket), sent.destroy())));
+    open.add(
+      socket.on("error", end).once("close", () => {
+        open.delete(socket);
+        sent.destroy();
+      }),
+    );
     sent.on("upgrade", (response, upstream: Socket, first) => {
       const accept = `${response.headers["sec-websocket-accept"]}`;
       upstream.on("error", end).on("close", end).setTimeout(0).setNoDelay();

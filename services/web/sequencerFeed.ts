@@ -103,7 +103,9 @@ class Connection {
     const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
     const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
     const idleTimer = setTimeout(() => socket.terminate(), IDLE_TIMEOUT_MS).unref();
-    socket.on("open", () => (this.missed = new Set(this.wasLost ? this.wanted.keys() : [])));
+    socket.on("open", () => {
+      this.missed = new Set(this.wasLost ? this.wanted.keys() : []);
+    });
     socket.on("ping", () => idleTimer.refresh());
     socket.on("error", () => socket.terminate());
     socket.on("message", (data) => {
@@ -117,7 +119,8 @@ class Connection {
       clearTimeout(idleTimer);
       this.wasLost = true;
       this.followed.clear();
-      this.socket = this.asked = undefined;
+      this.asked = undefined;
+      this.socket = undefined;
     });
     this.socket = socket;
   }

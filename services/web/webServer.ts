@@ -203,7 +203,8 @@ async function addUpstreams(app: FastifyInstance, config: WebConfig, clock: Cloc
  * other request gets `REQUEST_MS`.
  */
 function limitRequestTimes({ server }: FastifyInstance): void {
-  [server.headersTimeout, server.requestTimeout] = [REQUEST_MS, uploadMs(MAX_FILE_BYTES)];
+  server.headersTimeout = REQUEST_MS;
+  server.requestTimeout = uploadMs(MAX_FILE_BYTES);
   server.on("request", (request) => {
     const hasBody = "content-length" in request.headers || "transfer-encoding" in request.headers;
     if (!hasBody || (request.method === "PUT" && request.url?.startsWith("/files/"))) return;

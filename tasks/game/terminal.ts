@@ -39,7 +39,9 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   // Ctrl-C and Ctrl-D act like "q" at a prompt, and also stop the wait for other players.
   let isClosed = false;
-  terminal.once("close", () => (isClosed = true));
+  terminal.once("close", () => {
+    isClosed = true;
+  });
   const ask = (question: string): Promise<string> =>
     terminal.question(question).then(
       (answer) => answer.trim().toLowerCase(),

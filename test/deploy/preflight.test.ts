@@ -62,7 +62,9 @@ describe("preflight", () => {
     const { gas, expectedGas, missing, present } = await check(parameters);
     expect(present).to.deep.equal([]);
     let used = 0n;
-    const observe = ({ gasUsed }: { readonly gasUsed?: bigint }): void => void (used += gasUsed ?? 0n);
+    const observe = ({ gasUsed }: { readonly gasUsed?: bigint }): void => {
+      used += gasUsed ?? 0n;
+    };
     const { deploymentFile } = await deploy({ ...(await optionsFor(parameters)), observe });
     expect(missing).to.have.members(Object.keys(deploymentFile.contracts));
     expect(gas).to.be.at.least(used);
@@ -76,7 +78,9 @@ describe("preflight", () => {
     const parameters = await businessParameters();
     const { expectedGas } = await check(parameters);
     let used = 0n;
-    const observe = ({ gasUsed }: { readonly gasUsed?: bigint }): void => void (used += gasUsed ?? 0n);
+    const observe = ({ gasUsed }: { readonly gasUsed?: bigint }): void => {
+      used += gasUsed ?? 0n;
+    };
     await deploy({ ...(await optionsFor(parameters)), observe });
     expect(Number(expectedGas) / Number(used)).to.be.within(0.97, 1.03);
   });

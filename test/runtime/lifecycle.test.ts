@@ -62,7 +62,14 @@ describe("relayer lifecycle", () => {
     let closed = false;
     const running = runUntilStopped(
       [() => new Promise(() => undefined)],
-      [{ name: "store", close: async () => void (closed = true) }],
+      [
+        {
+          name: "store",
+          close: async () => {
+            closed = true;
+          },
+        },
+      ],
       { log: collectingLog().log, drainMs: 10, signals },
     );
     signals.emit("SIGTERM");
@@ -77,7 +84,12 @@ describe("relayer lifecycle", () => {
       [() => Promise.reject(new RelayerError("STORE_INCOMPATIBLE", "newer", { context: { storeVersion: 9n } }))],
       [
         { name: "api", close: () => Promise.reject(new Error("stuck")) },
-        { name: "store", close: async () => void (closed = true) },
+        {
+          name: "store",
+          close: async () => {
+            closed = true;
+          },
+        },
       ],
       { log, drainMs: 10, signals: new EventEmitter() },
     );

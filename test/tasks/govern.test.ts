@@ -42,7 +42,9 @@ async function bonded(): Promise<TasksFixture> {
 
 describe("The tasks of governance", () => {
   let fixture: TasksFixture;
-  beforeEach(async () => void (fixture = await afresh(bonded)));
+  beforeEach(async () => {
+    fixture = await afresh(bonded);
+  });
 
   const ask = <Result>(name: string, from: string, args: object) => run<Result>(fixture.file, name, { from, ...args });
   const handOver = (roles: string) => ask<string[]>("govern:hand-over", MULTISIG, { roles });

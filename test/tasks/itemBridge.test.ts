@@ -47,7 +47,8 @@ describe("tasks for items on other chains", () => {
   }
 
   before(async () => {
-    [home, otherDeployment] = [await afresh(running), await writeDeploymentFile()];
+    home = await afresh(running);
+    otherDeployment = await writeDeploymentFile();
     node = await startInProcessNode({ chainId: Number(REMOTE_CHAIN_ID) });
     provider = new LocalProvider(node);
     await node.rpc("evm_mine", [await time.latest()]);

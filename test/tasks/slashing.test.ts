@@ -33,13 +33,22 @@ function logged(target: Target, ...headers: readonly Header[]): string {
     signature: signDigest(key, headerDigest(header, target)),
   }));
   let line = "";
-  createLog({ operator: "one", level: "error" }, { write: (text) => void (line = text) }).error({ attestations });
+  createLog(
+    { operator: "one", level: "error" },
+    {
+      write: (text) => {
+        line = text;
+      },
+    },
+  ).error({ attestations });
   return line;
 }
 
 describe("validator:slash", () => {
   let lane: Awaited<ReturnType<typeof busyLane>>;
-  beforeEach(async () => (lane = await loadFixture(busyLane)));
+  beforeEach(async () => {
+    lane = await loadFixture(busyLane);
+  });
 
   /** Runs the task on a file with this text, and returns all offences that the registry has punished. */
   async function slash(text: string, args = {}): Promise<readonly bigint[]> {

@@ -7,7 +7,9 @@ import { temporaryFolder } from "../support/temporaryFolder";
 
 describe("The report for auditors", () => {
   let folder: string;
-  beforeEach(() => (folder = temporaryFolder("audit-")));
+  beforeEach(() => {
+    folder = temporaryFolder("audit-");
+  });
 
   async function reportOf(exitCode: number): Promise<string> {
     const command = `node -e "console.error(6 * 7, '<b>'); process.exitCode = ${exitCode}"`;

@@ -5,8 +5,12 @@ import { ethers } from "hardhat";
 import { steadyClock } from "../../tools/hardhat/steadyClock";
 
 describe("The steady clock", () => {
-  before(() => void (steadyClock.isOn = true));
-  after(() => void (steadyClock.isOn = false));
+  before(() => {
+    steadyClock.isOn = true;
+  });
+  after(() => {
+    steadyClock.isOn = false;
+  });
 
   async function send(): Promise<void> {
     const signer = await ethers.provider.getSigner();

@@ -57,8 +57,9 @@ describe("A holder, by the pages' code", () => {
     transact(user, (await position(key))?.[which] as Action);
   const nativeBalance = (account = user.address) => ethers.provider.getBalance(account);
   const cos = (account = user.address) => home.token.cos.balanceOf(account);
-  const become = (address: string): void =>
-    void (user = connectAccount(scene.site, { address, wallet: walletOf(address) }, user.store, user.review));
+  const become = (address: string): void => {
+    user = connectAccount(scene.site, { address, wallet: walletOf(address) }, user.store, user.review);
+  };
   const walletOf = (address: string): ConnectedAccount["wallet"] => ({
     request: async (request) => (request.method === "eth_accounts" ? [address] : network.provider.request(request)),
   });
@@ -350,7 +351,8 @@ describe("A holder, by the pages' code", () => {
           if (method === "wallet_addEthereumChain") return ([isAdded, isThere] = [true, switchesOnAdding]);
           if (method !== "wallet_switchEthereumChain") return undefined;
           if (!isAdded && error !== undefined) throw error;
-          return (isThere = isAdded);
+          isThere = isAdded;
+          return isThere;
         };
         expect([await codeOf(prepareWallet(user, scene.site.home)), isAdded]).to.deep.equal([code, code === "done"]);
       }
@@ -445,7 +447,10 @@ describe("A holder, by the pages' code", () => {
 
     it("waits for its owners without barring other transactions, and finds the execution by its event [WEBAPP-13]", async () => {
       const proposals: Proposal[] = [];
-      await becomeSafe(async (proposal) => (proposals.push(proposal), proposal.hash));
+      await becomeSafe(async (proposal) => {
+        proposals.push(proposal);
+        return proposal.hash;
+      });
       const action = await node();
       expect([await codeOf(transact(user, action)), await codeOf(transact(user, action))]).to.deep.equal([
         "PROPOSED",

@@ -89,7 +89,9 @@ async function start() {
 describe("Governance, by the pages' code, the index and the keeper", () => {
   let scene: Awaited<ReturnType<typeof start>>;
   const closables: Closable[] = [];
-  beforeEach(async () => void (scene = await start()));
+  beforeEach(async () => {
+    scene = await start();
+  });
   afterEach(async () => {
     for (const each of closables.splice(0)) await each.close();
     await scene.indexer.stop();
@@ -213,7 +215,10 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const keeper = new ProposalKeeper({
       ...deps,
       governor: `${config.contracts.StakeGovernor?.address}`,
-      request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
+      request: (method, ...rest) => {
+        asked.push(method);
+        return deps.request(method, ...rest);
+      },
     });
     await keeper.round(await deps.txManager.recover(signal));
     expect(asked).to.deep.equal([]);

@@ -41,7 +41,9 @@ describe("The pages, with an index that lies or is silent", () => {
     user = { ...scene.user, site };
     scene.script.chain = (method) => void (method === "eth_call" && calls++);
   });
-  beforeEach(() => void ([told, calls] = [undefined, 0]));
+  beforeEach(() => {
+    [told, calls] = [undefined, 0];
+  });
 
   it("look up no more records or events than they have asked for", async () => {
     told = { rows: many(32).map((uid) => ({ uid })), withheld: many(32).reverse() };

@@ -62,7 +62,10 @@ function attacking({ site, honest }: Scene, attack: Orders["attack"], addresses:
   const orders: Orders = { attack, addresses, origin, filesOrigin, tokenSecret, file, board, chainId };
   return async () => {
     const child = fork(join(__dirname, "attack/attacker.ts"));
-    const send = async (message: object): Promise<unknown> => (child.send(message), (await once(child, "message"))[0]);
+    const send = async (message: object): Promise<unknown> => {
+      child.send(message);
+      return (await once(child, "message"))[0];
+    };
     await send(orders);
     return async () => {
       const responses = (await send({})) as Responses;

@@ -87,7 +87,10 @@ async function run(me: number, link: PeerLink, folder: string, load: Load): Prom
       onEvent: () => wake(),
     });
     const reached = async (version: bigint): Promise<void> => {
-      while (client.state.version < version) await new Promise<void>((resolve) => (wake = resolve));
+      while (client.state.version < version)
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
     };
     let version = 0n;
     for (let game = 0; game < load.games; game++) {

@@ -38,7 +38,10 @@ async function main(): Promise<void> {
   const origin = await responseOf<string>(web);
   const got = { frames: 0, bytes: 0 };
   const connect = (url: string) =>
-    new WebSocket(url).on("message", (data: Buffer) => void (got.frames++, (got.bytes += data.length)));
+    new WebSocket(url).on("message", (data: Buffer) => {
+      got.frames++;
+      got.bytes += data.length;
+    });
   const links: RelayLink[] = [];
   while (links.length < VISITORS) {
     await new Promise((onState) => {
@@ -46,7 +49,13 @@ async function main(): Promise<void> {
     });
   }
   const measure = async (milliseconds: number) => {
-    const used = () => Promise.all([relay, web].map((child) => (child.send("cpu"), responseOf<number>(child))));
+    const used = () =>
+      Promise.all(
+        [relay, web].map((child) => {
+          child.send("cpu");
+          return responseOf<number>(child);
+        }),
+      );
     const before = await used();
     const since = performance.now();
     const { frames, bytes } = got;

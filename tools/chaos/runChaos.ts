@@ -152,7 +152,12 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     ]);
     const telling = tell({ network, messenger, journal, disturber, forger }, traffic);
     // Stop withdrawing halfway through. Later withdrawals would only make the run wait for their challenge window.
-    setTimeout(() => (gamers.withdraws = false), (minutes * MINUTE_MS) / 2).unref();
+    setTimeout(
+      () => {
+        gamers.withdraws = false;
+      },
+      (minutes * MINUTE_MS) / 2,
+    ).unref();
     await disturber.run(schedule, minutes * MINUTE_MS, signal);
     say("disturbances ended; waiting until everything is settled");
     calm.abort();

@@ -33,7 +33,10 @@ export function loadSolc(): Solc {
   // The package does not export its table, so intercept the first lookup that it makes while loading.
   prototype.get = function (this: FunctionTable, first) {
     const entries = Array.from({ length: this.length });
-    this.get = (index) => (entries[index] ??= get.call(this, index));
+    this.get = (index) => {
+      entries[index] ??= get.call(this, index);
+      return entries[index];
+    };
     this.set = (index, entry) => {
       entries[index] = undefined;
       set.call(this, index, entry);

@@ -26,7 +26,8 @@ export class FileReporter extends Mocha.reporters.Base {
       const next = suite.parent?.suites[suite.parent.suites.indexOf(suite) + 1];
       if (suite.parent?.root !== true || next?.file === suite.file) return;
       tell({ kind: "file", file: fileOf(suite), tests, seconds: Math.round((performance.now() - since) / 1_000) });
-      [tests, since] = [0, performance.now()];
+      tests = 0;
+      since = performance.now();
     });
   }
 }

@@ -52,7 +52,8 @@ async function smallest(
     const compared = await twins.execute(ledger, candidate, common);
     ledger.revert(compared.undo);
     if (compared.difference === undefined) return false;
-    [min, difference] = [candidate, compared.difference];
+    min = candidate;
+    difference = compared.difference;
     return true;
   };
   await disagrees(segment);

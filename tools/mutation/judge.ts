@@ -41,7 +41,8 @@ export class Judge {
   readonly #passes = new Map<string, boolean>();
 
   constructor(source: string, run: TestRun) {
-    [this.#source, this.#run] = [source, run];
+    this.#source = source;
+    this.#run = run;
     this.#files = TARGETS.filter(({ sources }) => sources.includes(source)).flatMap((target) =>
       target.tests.map((file) => ({ target, file })),
     );

@@ -77,6 +77,8 @@ function firstFailure(file: string, titles?: readonly string[], onEnd?: Observer
       setTimeout(done, 20, failure);
     });
     runner.on("test end", (test) => onEnd?.(test.fullTitle(), test.duration ?? 0));
-    runner.on("fail", (test, { message }: Error) => (failure ??= { title: test.fullTitle(), message }));
+    runner.on("fail", (test, { message }: Error) => {
+      failure ??= { title: test.fullTitle(), message };
+    });
   });
 }

@@ -85,7 +85,8 @@ export function plantAll(plants: readonly Plant[], read: (file: string) => strin
     let done = 0;
     for (const { start, end, text } of edits.sort((a, b) => a.start - b.start)) {
       if (start < done) throw new Error(`Two planted bugs overlap at \`${original.slice(start, end)}\` in ${file}.`);
-      [source, done] = [source + original.slice(done, start) + text, end];
+      source = source + original.slice(done, start) + text;
+      done = end;
     }
     sources.set(file, `${source}${original.slice(done)}import {planted} from "${SWITCH_FILE}";\n`);
   }

@@ -133,7 +133,10 @@ async function main(): Promise<void> {
   const { subjects, options } = readArguments({ check: false }, Object.keys(SUBJECTS));
   const { check } = options;
   let compiled: ReturnType<Contracts> | undefined;
-  const contracts: Contracts = () => (compiled ??= production());
+  const contracts: Contracts = () => {
+    compiled ??= production();
+    return compiled;
+  };
   const same: boolean[] = [];
   for (const name of subjects.length > 0 ? subjects : USUAL) {
     same.push(await (SUBJECTS[name] as Snapshot)(check, contracts));

@@ -132,7 +132,8 @@ export class Attestor {
    */
   private async recover(signal: AbortSignal): Promise<void> {
     const { store, signer, emit, clock, peers } = this.deps;
-    const { signers } = (this.latest = await this.provenEpoch(signal));
+    this.latest = await this.provenEpoch(signal);
+    const { signers } = this.latest;
     // A gateway without a signer set needs no signatures.
     if (signers.length === 0) return;
     const { ownKeys = [signer.address] } = this.deps;

@@ -75,7 +75,8 @@ export class RotationRelay {
     const current = await calledEpoch(this.deps.reader, this.target, signal);
     this.known = current;
     if (current >= newest) {
-      this.since = this.behindSince = undefined;
+      this.behindSince = undefined;
+      this.since = undefined;
       return;
     }
     if (this.behindSince?.epoch !== current) this.behindSince = { epoch: current, time: clock.monotonic() };
@@ -229,7 +230,8 @@ export class RotationRelay {
     if (this.deps.clock.monotonic() < until && (await this.deps.reader.finalized(signal)).timestamp < opens) {
       return true;
     }
-    this.closed = this.since = undefined;
+    this.since = undefined;
+    this.closed = undefined;
     return false;
   }
 

@@ -88,7 +88,8 @@ export class Watcher {
   async step(signal: AbortSignal): Promise<boolean> {
     const { reader } = this.deps;
     try {
-      const { cursor, ahead } = (this.position ??= await this.load());
+      this.position ??= await this.load();
+      const { cursor, ahead } = this.position;
       const finalized = await reader.finalized(signal);
       const { headerInterval } = cursor.state;
       const number = headerInterval === 0n ? finalized.number : finalized.number - (finalized.number % headerInterval);

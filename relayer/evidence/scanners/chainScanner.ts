@@ -54,10 +54,14 @@ export class ChainScanner {
       const page = await reader.logs({ ...this.filter, from: cursor + 1n, to, attempt: this.attempt++ }, signal);
       for (const block of new Set(page.logs.map(({ blockNumber }) => blockNumber))) {
         const logs = page.logs.filter(({ blockNumber }) => blockNumber === block);
-        if (!(await this.scanBlock(block, logs, signal))) return void (this.attempt = 0);
+        if (!(await this.scanBlock(block, logs, signal))) {
+          this.attempt = 0;
+          return;
+        }
         await store.evidence.advance(chainId, block);
       }
-      [cursor, this.attempt] = [page.to, 0];
+      cursor = page.to;
+      this.attempt = 0;
       await store.evidence.advance(chainId, cursor);
     }
   }

@@ -87,7 +87,9 @@ export class Challenger {
     // Cache the proof, because building one for a blob batch may take longer than this process holds the sender lease.
     if (this.made?.commitment !== commitment) {
       const call = fraudProofCall(this.deps, found, claim);
-      call.catch(() => (this.made = undefined));
+      call.catch(() => {
+        this.made = undefined;
+      });
       this.made = { commitment, call };
     }
     const proof = await orAborted(this.made.call, signal);

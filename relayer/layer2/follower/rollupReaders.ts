@@ -59,7 +59,8 @@ export class RollupReaders {
     if (this.known !== undefined) return this.known;
     const constants = await this.view.constants(await this.reader.finalized(signal), signal);
     const digests = new TransactionDigests(this.crypto, getBytes(constants.separator));
-    return (this.known ??= { ...constants, digests });
+    this.known ??= { ...constants, digests };
+    return this.known;
   }
 
   /** Sets the signal that aborts RPC requests for the code of rules contracts. */

@@ -60,7 +60,8 @@ export class RoleMonitor {
     const { log, metrics, clock } = this.deps;
     const before = this.status;
     const { role, term, isReady, lagSeconds } = report;
-    [this.status, this.reportedAt] = [{ ...before, ...report }, clock.monotonic()];
+    this.status = { ...before, ...report };
+    this.reportedAt = clock.monotonic();
     metrics.l2Leader.set(Number(role === "leader"));
     metrics.l2Term.set(term);
     metrics.l2StandbyReady.set(Number(role === "standby" && isReady));

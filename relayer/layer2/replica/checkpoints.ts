@@ -7,7 +7,9 @@ export class Checkpoints {
   private latest: Promise<unknown> = Promise.resolve();
 
   checkpoint(path: string): Promise<void> {
-    return (this.latest = this.thread.ask("checkpoint", path));
+    const done = this.thread.ask("checkpoint", path);
+    this.latest = done;
+    return done;
   }
 
   /**

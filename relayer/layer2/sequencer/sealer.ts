@@ -91,7 +91,8 @@ export class Sealer {
     }
     const sealed = assembler.seal();
     const { header, segments, transactions } = sealed;
-    [recovered.time, recovered.isUnannounced] = [header.time, false];
+    recovered.time = header.time;
+    recovered.isUnannounced = false;
     await log.durable();
     this.progress.sealed = header.number;
     batcher.add(sealed);

@@ -69,10 +69,13 @@ export class Layer2Thread {
     const delayMs = pacer(BATCHES, this.context.clock);
     const link = new ThreadLink<ThreadCalls>(worker, this.calls, { names: BATCHED, delayMs });
     let failure: unknown;
-    worker.on("error", (error) => (failure = error));
+    worker.on("error", (error) => {
+      failure = error;
+    });
     const exited = new Promise<number>((resolve) => worker.once("exit", resolve));
     const ended = exited.then((code) => link.end(failure ?? new Error(`exit code ${code}`)));
-    const started: Started = (this.started = { worker, link, ended, isOpen: false });
+    const started: Started = { worker, link, ended, isOpen: false };
+    this.started = started;
     this.context.peers.watch((peerUrls) => link.tell("announce", peerUrls));
     try {
       await link.ask("open", signal);

@@ -79,7 +79,8 @@ export class RemoteTxManager implements TxManager, GasMarket {
     signal.throwIfAborted();
     const number = this.term?.number ?? (await this.link.ask("term"));
     if (number === undefined) return undefined;
-    const term = (this.term ??= this.watch(number));
+    this.term ??= this.watch(number);
+    const term = this.term;
     // Reuse the combined signal when a caller polls, because Node keeps each one alive as long as its sources.
     const both = term.joined.get(signal) ?? AbortSignal.any([signal, term.signal]);
     setMaxListeners(0, both);

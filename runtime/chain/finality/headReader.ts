@@ -88,7 +88,12 @@ export class HeadReader {
     const { poll } = this;
     if (this.latest === undefined || this.latest.poll < poll) {
       // Later polls wait for this one, instead of adding requests to a slow endpoint.
-      const latest = { poll: Infinity, block: this.read(poll).finally(() => (latest.poll = poll)) };
+      const latest = {
+        poll: Infinity,
+        block: this.read(poll).finally(() => {
+          latest.poll = poll;
+        }),
+      };
       this.latest = latest;
     }
     return orAborted(this.latest.block, signal);
@@ -127,7 +132,8 @@ export class HeadReader {
       if (this.isQuiet) return known.block;
       this.responses.byKey.clear();
     }
-    [this.known, this.isQuiet] = [undefined, false];
+    this.known = undefined;
+    this.isQuiet = false;
     const block = await this.final.newest(signal);
     this.known = { block, period };
     // The latest header may have had no votes. Retry soon, as waiting for the next period would double the block's age.

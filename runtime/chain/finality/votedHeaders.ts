@@ -34,8 +34,10 @@ export async function provenBy(
   prove: BscFinality["prove"],
 ): Promise<VerifiedHeader> {
   let newest = shown[1];
-  const later = async (number: number): Promise<RpcHeader> =>
-    (newest = await headerOf(endpoint, BigInt(number), signal));
+  const later = async (number: number): Promise<RpcHeader> => {
+    newest = await headerOf(endpoint, BigInt(number), signal);
+    return newest;
+  };
   try {
     return verifyHeader({ ...shown[0], hash: await byLaterVotes(shown, later, prove) });
   } catch (error) {

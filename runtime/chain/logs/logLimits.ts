@@ -29,7 +29,8 @@ export class LogLimits {
   private turn = 0;
 
   constructor(maxBlocks: number) {
-    this.current = this.max = { blocks: maxBlocks, addresses: MAX_VALUES, topics: MAX_VALUES };
+    this.max = { blocks: maxBlocks, addresses: MAX_VALUES, topics: MAX_VALUES };
+    this.current = this.max;
   }
 
   accepted(size: RequestSize): void {
@@ -51,7 +52,8 @@ export class LogLimits {
   succeeded(): void {
     if (++this.successes % SUCCESSES_TO_WIDEN !== 0) return;
     const reduced = DIMENSIONS.filter((each) => this.current[each] < this.max[each]);
-    const next = (this.widened = reduced[this.turn++ % reduced.length]);
+    const next = reduced[this.turn++ % reduced.length];
+    this.widened = next;
     if (next !== undefined) {
       this.current = { ...this.current, [next]: Math.min(2 * this.current[next], this.max[next]) };
     }

@@ -146,7 +146,8 @@ export class LogPager {
           signal,
           (size.blocks === 1 ? BLOCK_BYTES : PAGE_BYTES) - used,
         );
-        [responses, repeats] = [responses + 1, 0];
+        responses = responses + 1;
+        repeats = 0;
         this.limits.accepted(size);
         if (mayBeTruncated(logs.length) && this.shrink(draft, size, "results")) continue;
         draft.logs = draft.logs.concat(logs);
@@ -181,7 +182,8 @@ export class LogPager {
     if (dimension === undefined) return false;
     draft.reduced = dimension;
     draft.limits = { ...draft.limits, [dimension]: Math.floor(size[dimension] / 2) };
-    const { from, to } = (draft.range = endOf(draft.range, draft.limits.blocks, draft.order));
+    draft.range = endOf(draft.range, draft.limits.blocks, draft.order);
+    const { from, to } = draft.range;
     draft.logs = draft.logs.filter(({ blockNumber }) => from <= blockNumber && blockNumber <= to);
     draft.parts = draft.parts.flatMap((each) => splitFilter(each, draft.limits));
     return true;

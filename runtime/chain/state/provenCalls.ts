@@ -180,7 +180,9 @@ export class ProvenCalls {
       data: hexToBytes(`0x${data.slice(2)}`),
       gasLimit: CALL_GAS,
       isStatic: true,
-      block: blockOf(block, () => (seesBlock = true)),
+      block: blockOf(block, () => {
+        seesBlock = true;
+      }),
     });
     this.slots.set(name, state.read);
     const returnData = hexlify(execResult.returnValue);

@@ -33,7 +33,9 @@ class Quote<Value> {
         this.latest = { value, at: this.clock.monotonic() };
         return value;
       })
-      .finally(() => (this.asked = undefined));
+      .finally(() => {
+        this.asked = undefined;
+      });
     return orAborted(this.asked, signal);
   }
 }

@@ -15,7 +15,9 @@ export class AccountNonces {
   /** First nonce not used in a block. Concurrent callers share the request. */
   next(signal: AbortSignal): Promise<bigint> {
     // The request is not aborted with the first caller, because other callers may be waiting for it.
-    this.asked ??= this.count("latest", new AbortController().signal).finally(() => (this.asked = undefined));
+    this.asked ??= this.count("latest", new AbortController().signal).finally(() => {
+      this.asked = undefined;
+    });
     return orAborted(this.asked, signal);
   }
 

@@ -169,11 +169,9 @@ export class Catalog {
     const withScene = (parcel: GridParcel): GridParcel =>
       parcel.isBlocked ? { ...parcel, scene: parcel.scene ?? this.parcels.get(placeOf(parcel))?.scene } : parcel;
     this.parcels = new Map(parcels.map((parcel) => [placeOf(parcel), withScene(parcel)]));
-    [this.creations, this.listings, this.isKnown] = [
-      new Map(creations.map((creation) => [creation.id, creation])),
-      new Map(),
-      true,
-    ];
+    this.creations = new Map(creations.map((creation) => [creation.id, creation]));
+    this.listings = new Map();
+    this.isKnown = true;
     for (const listing of listings) this.list(listing.account, listing);
     for (const { apply } of this.patches.values()) apply();
   }

@@ -163,10 +163,11 @@ export class Space {
   }
 
   private current(): Promise<Plan> {
-    return (this.planned ??= this.makePlan().catch((error: unknown): never => {
+    this.planned ??= this.makePlan().catch((error: unknown): never => {
       this.replan();
       throw error;
-    }));
+    });
+    return this.planned;
   }
 
   private async makePlan(): Promise<Plan> {

@@ -34,7 +34,9 @@ export class FileStore {
   async used(): Promise<number> {
     if (this.clock.monotonic() - this.listedAt >= LIST_MS) {
       const found = (await this.bucket.list("blocks")).toSorted((a, b) => a.writtenAt - b.writtenAt);
-      [this.known, this.bytes, this.listedAt] = [new Map(), 0, this.clock.monotonic()];
+      this.known = new Map();
+      this.bytes = 0;
+      this.listedAt = this.clock.monotonic();
       for (const { name, size } of found) this.note(name, size);
     }
     return this.bytes;

@@ -103,7 +103,10 @@ export function buildIndexerApi(indexer: IndexerSources, log: Log): FastifyInsta
   );
   addEventStream(app, indexer, { allows: (client) => rate.allows(client, 0), charge }, log);
   let description: object | undefined;
-  app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
+  app.get("/openapi.json", async () => {
+    description ??= openApiOf(ROUTES);
+    return description;
+  });
   app.get("/health", async () => ({ alive: true }));
   app.get("/ready", async (_request, reply) => {
     const reasons = await lagsOf(indexer);

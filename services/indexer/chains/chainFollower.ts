@@ -67,7 +67,8 @@ export class ChainFollower {
   async pollSeen(signal: AbortSignal): Promise<void> {
     const cursor = await this.deps.store.entity("cursor", this.chain.config.chainId);
     if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal))) {
-      return void (this.seen = []);
+      this.seen = [];
+      return;
     }
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
     const from = BigInt(cursor.block);
@@ -192,7 +193,8 @@ export class ChainFollower {
   ): Promise<LogPage> {
     const { contracts, external } = this.chain.config;
     if (external.SwapRouter === undefined || contracts.COSToken === undefined) return page;
-    const swaps = (this.swaps ??= new Swaps(external.SwapRouter.address, contracts.COSToken.address));
+    this.swaps ??= new Swaps(external.SwapRouter.address, contracts.COSToken.address);
+    const swaps = this.swaps;
     names.set(swaps.router, "SwapRouter");
     const router = new SwapRouter(swaps.router, swaps.cos, (to, data) =>
       this.chain.reader.callAt(to, data, final, signal),

@@ -203,7 +203,10 @@ async function spreadsOf(store: IndexerStore, validators: readonly IndexedValida
 function spreadOf(subject: string, weights: readonly bigint[]): Spread {
   const sorted = weights.filter((weight) => weight > 0n).sort((a, b) => Number(b - a));
   let total = 0n;
-  const sums = sorted.map((weight) => (total += weight));
+  const sums = sorted.map((weight) => {
+    total += weight;
+    return total;
+  });
   return {
     subject,
     parties: sorted.length,

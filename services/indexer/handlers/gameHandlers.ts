@@ -25,7 +25,10 @@ function linkVersion(changes: Changes, gameId: number, claimedId = gameId): void
   // Updates of one kind run in order, so each of these sees the variables as the previous one left them.
   let claimed: Entities["game"] | undefined;
   let isLinked = false;
-  changes.update("game", claimedId, (game) => (claimed = game));
+  changes.update("game", claimedId, (game) => {
+    claimed = game;
+    return claimed;
+  });
   changes.update("game", gameId, (game) => {
     if (game === undefined || game.firstId !== undefined) return game;
     isLinked = claimed?.developer === game.developer && (claimed.versions?.length ?? Infinity) < MAX_VERSIONS;

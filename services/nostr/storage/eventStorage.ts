@@ -244,7 +244,8 @@ export class EventStorage {
   }
 
   private runExclusive(step: () => Promise<void>): Promise<void> {
-    return (this.turn = this.turn.then(() => (this.isClosed ? undefined : step())).catch(this.deps.onError));
+    this.turn = this.turn.then(() => (this.isClosed ? undefined : step())).catch(this.deps.onError);
+    return this.turn;
   }
 }
 

@@ -21,7 +21,10 @@ export async function openEventStorage(
     const storage = new EventStorage(deps, await store.lastNumber());
     const sweep = (): Promise<void> => store.sweep(config.messageMegabytes * 1_000_000).catch(onError);
     let swept = sweep();
-    const timer = setInterval(() => (swept = swept.then(sweep)), SWEEP_MS).unref();
+    const timer = setInterval(() => {
+      swept = swept.then(sweep);
+      return swept;
+    }, SWEEP_MS).unref();
     const close = async (): Promise<void> => {
       clearInterval(timer);
       await Promise.all([swept, storage.close()]);

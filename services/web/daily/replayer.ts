@@ -51,7 +51,9 @@ export class Replayer {
   private async replay(setup: RunSetup, log: string) {
     await this.rested;
     const startedAt = performance.now();
-    const rest = (): void => void (this.rested = delay(performance.now() - startedAt));
+    const rest = (): void => {
+      this.rested = delay(performance.now() - startedAt);
+    };
     return this.thread.ask("replay", setup, log).finally(rest);
   }
 }

@@ -151,7 +151,8 @@ function maintain(
     const rows = await store.changedWithin(CHANGES.windowMs).catch(() => []);
     const changes = new Map(rows.map((row) => [`${row.id} ${row.version}`, row]));
     for (const [change, row] of changes) if (!seen.has(change)) notify(playersOf(row));
-    [seen, isReading] = [new Set(changes.keys()), false];
+    seen = new Set(changes.keys());
+    isReading = false;
   };
   const timers = [setInterval(sweep, SWEEP_MS).unref()];
   if (engine.kind === "postgres") timers.push(setInterval(readChanges, CHANGES.everyMs).unref());

@@ -124,7 +124,8 @@ export class Lobby {
     const now = await this.ports.chainTime(entry.source);
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
     if (!times.every((time) => waitsOn(session, entry.ticket, time)) || !this.matches.has(match)) return;
-    [match.session, match.until] = [{ index, opening: session.opening }, this.ports.clock.monotonic() + SIT_MS];
+    match.session = { index, opening: session.opening };
+    match.until = this.ports.clock.monotonic() + SIT_MS;
     const table = toJson(session);
     for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index, table });
   }

@@ -30,7 +30,10 @@ export class RatingLadder<Player extends Rated> {
       this.arrivals.set(player, this.arrivals.size);
     }
     const sorted = [...this.rungs.values()].sort((one, other) => one.rating - other.rating);
-    for (const [at, rung] of sorted.entries()) [rung.lower, rung.higher] = [sorted[at - 1], sorted[at + 1]];
+    for (const [at, rung] of sorted.entries()) {
+      rung.lower = sorted[at - 1];
+      rung.higher = sorted[at + 1];
+    }
   }
 
   has(player: Player): boolean {

@@ -107,7 +107,9 @@ class Model {
   }
 
   doubt(): void {
-    [this.phase, this.verdict, this.shown] = ["show", [0, 0, 0, 0], []];
+    this.phase = "show";
+    this.verdict = [0, 0, 0, 0];
+    this.shown = [];
   }
 
   show(player: number): void {

@@ -306,8 +306,11 @@ class Model {
     const { capacity, window } = this.limit;
     this.numerator = this.numerator * window - (to - this.at) * capacity * this.denominator;
     this.denominator *= window;
-    if (this.numerator <= 0n) [this.numerator, this.denominator, this.roundings] = [0n, 1n, 0n];
-    else this.reduce();
+    if (this.numerator <= 0n) {
+      this.numerator = 0n;
+      this.denominator = 1n;
+      this.roundings = 0n;
+    } else this.reduce();
     this.at = to;
   }
 
@@ -389,8 +392,10 @@ describe("QSC inbound limit against a model", function () {
         } else {
           await call();
           model.roundings += 1n;
-          if (lower) [model.limit, model.next] = [wanted, undefined];
-          else model.next = { from: clock + ADMIN_DELAY, limit: wanted };
+          if (lower) {
+            model.limit = wanted;
+            model.next = undefined;
+          } else model.next = { from: clock + ADMIN_DELAY, limit: wanted };
           if (lower) model.changes.push({ from: clock, limit: wanted });
           note(`set: ${lower ? "lower" : "higher"}`);
         }

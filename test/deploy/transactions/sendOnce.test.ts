@@ -32,8 +32,13 @@ describe("Sending a transaction from a task or a deployment", () => {
     wallet = new Wallet(id("a sender of repeated transactions"), provider);
     await setBalance(wallet.address, parseEther("1"));
   });
-  beforeEach(() => void ([faults, broadcasts] = [[], 0]));
-  after(() => (provider.destroy(), endpoint.stop()));
+  beforeEach(() => {
+    [faults, broadcasts] = [[], 0];
+  });
+  after(() => {
+    provider.destroy();
+    return endpoint.stop();
+  });
 
   /** Runs `send`, and returns the number of broadcasts and of mined transactions. */
   async function counts(send: () => Promise<unknown>): Promise<readonly number[]> {
@@ -86,7 +91,8 @@ describe("Sending a transaction from a task or a deployment", () => {
       ["transaction gas price below minimum: gas tip cap 1, minimum needed 2", 1],
       ["txpool is full", 12],
     ] as const) {
-      [faults, broadcasts] = [Array.from({ length: 20 }, () => ({ message })), 0];
+      faults = Array.from({ length: 20 }, () => ({ message }));
+      broadcasts = 0;
       const transaction = { ...call, nonce: await wallet.getNonce() };
       await errorOf(sendOnce({ signer: wallet, provider, pollMs: 0 }, transaction), TransactionRejected);
       expect(broadcasts).to.equal(attempts);

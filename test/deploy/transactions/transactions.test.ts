@@ -68,7 +68,10 @@ describe("a transaction of a deployment", () => {
     try {
       await wallet.sendTransaction({ to: payee, value: 1n, gasLimit: 21_000n });
       let settled = false;
-      const waiting = awaitPending(await sendingAs(wallet)).then(() => (settled = true));
+      const waiting = awaitPending(await sendingAs(wallet)).then(() => {
+        settled = true;
+        return settled;
+      });
       await new Promise((resolve) => setTimeout(resolve, 20));
       expect(settled).to.equal(false);
       await network.provider.send("evm_mine");

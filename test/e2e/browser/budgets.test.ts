@@ -104,7 +104,9 @@ describe("The budgets of a phone that is signed in", () => {
         const sizes = await request.sizes().catch(() => ({}));
         count.kB += Object.values<number>(sizes).reduce((sum, bytes) => sum + bytes, 0) / KB;
       });
-      session.on("Network.webSocketFrameReceived", ({ response }) => (count.kB += response.payloadData.length / KB));
+      session.on("Network.webSocketFrameReceived", ({ response }) => {
+        count.kB += response.payloadData.length / KB;
+      });
       await session.send("Network.enable");
       await delay(60_000);
       return { ...count };

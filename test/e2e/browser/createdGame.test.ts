@@ -45,7 +45,8 @@ describe("A game that is made with the packed SDK", () => {
     writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
 
   before(async () => {
-    [browser, site] = [await startBrowser(), (await playground()).webApp.url];
+    browser = await startBrowser();
+    site = (await playground()).webApp.url;
     folder = await createGame(await openStudio(), "last-stone");
     people = [await newPerson(browser, site, "phone"), await newPerson(browser, site)];
   });

@@ -56,7 +56,9 @@ async function askTeam(creator: Page, friend: Page): Promise<void> {
 
 describe("A guest and the owner of a wallet", () => {
   let browser: Browser;
-  before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
+  before(async () => {
+    [browser] = await Promise.all([startBrowser(), playground()]);
+  });
   after(() => browser.close());
 
   it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {

@@ -54,7 +54,10 @@ async function startListeningService({ site }: Playground, device: PushDevice) {
   return {
     address,
     next: async (): Promise<string> => (await messages.next()).value[0],
-    stop: () => (vendor.emit("SIGTERM"), running),
+    stop: () => {
+      vendor.emit("SIGTERM");
+      return running;
+    },
   };
 }
 
@@ -74,7 +77,9 @@ describe("The installed app", () => {
   let browser: Browser;
   let local: Playground;
 
-  before(async () => ([browser, local] = await Promise.all([startBrowser(), playground()])));
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+  });
   after(() => browser.close());
 
   it("has its icons, shows a page when offline, and never serves a stored copy of the app", async () => {

@@ -16,7 +16,8 @@ describe("Names", () => {
   before(async () => {
     browser = await startBrowser();
     const { webApp, seed } = await playground();
-    [guest, holder] = [await newPerson(browser, webApp.url, "phone"), await newPerson(browser, webApp.url, "phone")];
+    guest = await newPerson(browser, webApp.url, "phone");
+    holder = await newPerson(browser, webApp.url, "phone");
     await Promise.all([seed("people"), useWallet(holder.page)]);
   });
   after(() => Promise.all([guest.leave(), holder.leave()]).finally(() => browser.close()));

@@ -119,8 +119,10 @@ export async function playOut(pages: readonly Page[], name: RegExp): Promise<voi
     const start = page.url();
     const isAtNextTable = (): boolean => page.url() !== start && [start, page.url()].every(isTableUrl);
     let isOver = false;
-    const hasEnded = async (): Promise<boolean> =>
-      (isOver ||= (await page.locator(".ending").isVisible()) || isAtNextTable());
+    const hasEnded = async (): Promise<boolean> => {
+      isOver ||= (await page.locator(".ending").isVisible()) || isAtNextTable();
+      return isOver;
+    };
     for (let presses = 0; !isOver; presses++) {
       if (presses === MAX_PRESSES) throw new Error(`The game at ${start} did not end after ${presses} button presses.`);
       await pressUnlessEnded(button, hasEnded);

@@ -86,7 +86,11 @@ describe("A player in trouble", () => {
     const sitting = [] as Promise<void>[];
     while (bots.length < 2) {
       let seated = (): void => undefined;
-      sitting.push(new Promise((resolve) => (seated = resolve)));
+      sitting.push(
+        new Promise((resolve) => {
+          seated = resolve;
+        }),
+      );
       const fetcher: Fetch = (url, init) => {
         if (url.endsWith("/rollup/seats")) seated();
         return site.fetcher(url, init);

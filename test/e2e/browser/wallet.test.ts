@@ -193,7 +193,9 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("closes the tab, and finds the transaction again", async () => {
-    const signed = new Promise<() => Promise<unknown>>((resolve) => (wallet.onSigned = resolve));
+    const signed = new Promise<() => Promise<unknown>>((resolve) => {
+      wallet.onSigned = resolve;
+    });
     const tab = await person.context.newPage();
     await tab.goto("/earn/nodes");
     await pay(button(tab, LOCK));

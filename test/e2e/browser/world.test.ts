@@ -38,14 +38,17 @@ describe("The world", () => {
     const grid = async () => (await fetch(`${local.webApp.url}/grid?x=0&y=0&radius=2`)).text();
     await until("the town's buildings are indexed", async () => (await grid()).includes('"scene"'), SLOW);
     people = [await newPerson(browser, local.webApp.url), await newPerson(browser, local.webApp.url, "phone")];
-    [ada, bob] = [people[0].page, people[1].page];
+    ada = people[0].page;
+    bob = people[1].page;
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
   });
   after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
 
   it("opens without an account, with at most 200 kB of code before its first parcel", async () => {
     let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const held = new Promise<void>((resolve) => {
+      release = resolve;
+    });
     await bob.route("**/ipfs/**", (route) => held.then(() => route.continue()));
     await Promise.all([bob.waitForRequest("**/ipfs/**"), bob.goto("/world")]);
     await see(bob, "The plaza");

@@ -93,7 +93,10 @@ describe("The reverse proxy's certificate, from the Pebble test authority", () =
       setImmediate(() => timer.emit("asleep"));
       await once(timer, "wake", { signal });
     };
-    const nextCheck = () => (timer.emit("wake"), once(timer, "asleep"));
+    const nextCheck = () => {
+      timer.emit("wake");
+      return once(timer, "asleep");
+    };
     const log = createLog({ operator: "test", level: "silent" }, process.stdout);
     const { address, parts, closables } = await startProxy(config, { now: () => now, monotonic: () => 0, sleep }, log);
     const stopped = new AbortController();

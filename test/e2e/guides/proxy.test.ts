@@ -108,7 +108,9 @@ const send = (origin: string, path: string, options: RequestOptions = {}, body?:
     const agent = options.createConnection === undefined ? false : undefined;
     const sent = request(origin, { path, agent, ...options }, (response) => {
       let text = "";
-      response.on("data", (chunk) => (text += chunk));
+      response.on("data", (chunk) => {
+        text += chunk;
+      });
       response.on("close", () => done({ status: response.statusCode, headers: response.headers, text }));
     });
     sent.on("error", () => done({})).end(body);
@@ -336,7 +338,8 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
   const statusesOf = async (answers: Promise<Answer>[]) => (await Promise.all(answers)).map(({ status }) => status);
 
   beforeEach(async () => {
-    [web, sequencer] = [await startUpstream("web"), await startUpstream("sequencer")];
+    web = await startUpstream("web");
+    sequencer = await startUpstream("sequencer");
   });
 
   afterEach(async () => {

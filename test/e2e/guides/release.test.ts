@@ -47,7 +47,9 @@ describe("A release, beside the network of `npm start`", () => {
     const terminal = new Terminal(programs, `NODE_OPTIONS=--enable-source-maps ${command} --config ${file}`);
     terminals.push(terminal);
     let hasExited = false;
-    void terminal.ended.then(() => (hasExited = true));
+    void terminal.ended.then(() => {
+      hasExited = true;
+    });
     await until("the server responds or its command exits", async () => hasExited || isUp(url), {
       ...LONG_WAIT,
       details: () => terminal.output,

@@ -131,7 +131,14 @@ describe("Proofs in the browser", () => {
 
   it("find a failed message that is shown as reclaimed, although it can only be retried", async () => {
     const failed = await scene.lastId(scene.home);
-    expect(await prove(failed, { message: (message) => (message.status = "reclaimed") })).to.include({
+    expect(
+      await prove(failed, {
+        message: (message) => {
+          message.status = "reclaimed";
+          return message.status;
+        },
+      }),
+    ).to.include({
       part: "result",
     });
   });
@@ -221,19 +228,60 @@ describe("Proofs in the browser", () => {
           Object.assign(transfer!, { to: DELIVERER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
       },
     ],
-    ["one chain named twice", "subject", { evidence: (evidence) => (evidence.target = evidence.source) }],
-    ["another gateway", "subject", { evidence: ({ source }) => (source.gateway = DELIVERER) }],
-    ["another target", "subject", { evidence: ({ target }) => (target.gateway = DELIVERER) }],
+    [
+      "one chain named twice",
+      "subject",
+      {
+        evidence: (evidence) => {
+          evidence.target = evidence.source;
+          return evidence.target;
+        },
+      },
+    ],
+    [
+      "another gateway",
+      "subject",
+      {
+        evidence: ({ source }) => {
+          source.gateway = DELIVERER;
+          return source.gateway;
+        },
+      },
+    ],
+    [
+      "another target",
+      "subject",
+      {
+        evidence: ({ target }) => {
+          target.gateway = DELIVERER;
+          return target.gateway;
+        },
+      },
+    ],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = DELIVERER) }],
     [
       "other code of the signer set",
       "storage",
-      { eth_getCode: (response) => (response.result = changed(response.result)) },
+      {
+        eth_getCode: (response) => {
+          response.result = changed(response.result);
+          return response.result;
+        },
+      },
     ],
     ["other storage of the source", "storage", withStorage(31_337)],
     ["other storage of the target", "storage", withStorage(31_338)],
-    ["another status", "result", { message: (message) => (message.status = "failed") }],
+    [
+      "another status",
+      "result",
+      {
+        message: (message) => {
+          message.status = "failed";
+          return message.status;
+        },
+      },
+    ],
     ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(DELIVERER)) }],
     ["too few votes", "votes", withVotes("0x03")],
     ["votes of others", "votes", withVotes("0x07")],
@@ -332,7 +380,18 @@ describe("Proofs in the browser", () => {
     ).to.deep.equal(CONSISTENT);
     expect(unlinked()).to.have.length(1);
     trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [DELIVERER] };
-    expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
+    expect(
+      await prove(
+        id,
+        {
+          evidence: ({ source }) => {
+            source.hasRegistry = true;
+            return source.hasRegistry;
+          },
+        },
+        trust,
+      ),
+    ).to.include({
       part: "signer set",
     });
   });
@@ -366,7 +425,9 @@ describe("Proofs in the browser", () => {
       lies.batch?.(batch);
       return replayBatch(proverOf(lies, trust), batch);
     }
-    before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
+    before(async () => {
+      hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash);
+    });
 
     it("know the rollup's storage", async () => {
       const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
@@ -418,13 +479,38 @@ describe("Proofs in the browser", () => {
             }),
         },
       ],
-      ["another rollup", 1, "subject", { replay: (data) => (data.rollup = DELIVERER) }],
-      ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
+      [
+        "another rollup",
+        1,
+        "subject",
+        {
+          replay: (data) => {
+            data.rollup = DELIVERER;
+            return data.rollup;
+          },
+        },
+      ],
+      [
+        "another state before",
+        1,
+        "batch",
+        {
+          replay: ({ parent }) => {
+            parent.state.root = ZeroHash;
+            return parent.state.root;
+          },
+        },
+      ],
       [
         "a time beyond 64 bits",
         1,
         "batch",
-        { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) },
+        {
+          replay: ({ batch }) => {
+            batch.time = `${BigInt(batch.time) + 2n ** 64n}`;
+            return batch.time;
+          },
+        },
       ],
       ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
       ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
@@ -439,9 +525,39 @@ describe("Proofs in the browser", () => {
         "batch",
         { batch: ({ execution }) => (execution!.invalidSegment = 0) },
       ],
-      ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
-      ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
-      ["other rules", 1, "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
+      [
+        "no leaves",
+        1,
+        "inputs",
+        {
+          replay: (data) => {
+            data.leaves = [];
+            return data.leaves;
+          },
+        },
+      ],
+      [
+        "another deposit",
+        0,
+        "inputs",
+        {
+          replay: ({ entries }) => {
+            entries[0] = changed(entries[0]!);
+            return entries[0];
+          },
+        },
+      ],
+      [
+        "other rules",
+        1,
+        "storage",
+        {
+          eth_getCode: (response) => {
+            response.result = changed(response.result);
+            return response.result;
+          },
+        },
+      ],
     ];
     for (const [lie, batch, part, lies] of BATCH_LIES) {
       it(`blame the server for ${lie}`, async () =>

@@ -22,7 +22,9 @@ async function runVictim(directory: string, milliseconds: number): Promise<Victi
   const taken = new Map<number, bigint>();
   let found: Found | undefined;
   let begun: () => void = () => undefined;
-  const beginning = new Promise<void>((resolve) => (begun = resolve));
+  const beginning = new Promise<void>((resolve) => {
+    begun = resolve;
+  });
   const lines = createInterface({ input: victim.stdout });
   lines.on("line", (line) => {
     const [word, ...rest] = line.split(" ");

@@ -42,9 +42,13 @@ for (const [library, parseKeys] of libraries) {
     it("counts the votes of the new set from the block on that BSC itself does", () => {
       const first = recorded.firstHeaderWithVotesOfNewSet;
       expect([BigInt(votesOf(at(first - 1)).bits), BigInt(votesOf(at(first)).bits)]).to.deep.equal([0b1111n, 0b111n]);
-      const fourVotes = tampered(at(first), (votes) => (votes.bits = "0x0f"));
+      const fourVotes = tampered(at(first), (votes) => {
+        votes.bits = "0x0f";
+      });
       expect(outcome(() => followed().finalBy(fourVotes))).to.equal("MALFORMED");
-      const oldSignature = tampered(at(first), (votes) => (votes.signature = votesOf(at(first - 1)).signature));
+      const oldSignature = tampered(at(first), (votes) => {
+        votes.signature = votesOf(at(first - 1)).signature;
+      });
       expect(outcome(() => followed().finalBy(oldSignature))).to.equal("SIGNATURE_INVALID");
     });
 
@@ -137,13 +141,41 @@ for (const [library, parseKeys] of libraries) {
       expect(outcome(() => finality.prove(invented, at(4047)))).to.equal("BLOCK_HASH_MISMATCH");
       const by = (change: (votes: RawVotes) => void): string =>
         outcome(() => finality.finalBy(tampered(at(4047), change)));
-      expect(by((votes) => (votes.signature = votesOf(at(4046)).signature))).to.equal("SIGNATURE_INVALID");
-      expect(by((votes) => (votes.signature = "0x"))).to.equal("SIGNATURE_INVALID");
-      expect(by((votes) => (votes.bits = "0x07"))).to.equal("SIGNATURE_INVALID");
-      expect(by((votes) => (votes.bits = "0x1f"))).to.equal("MALFORMED");
-      expect(by((votes) => (votes.bits = "0x03"))).to.equal("TOO_FEW_VOTES");
-      expect(by((votes) => (votes.data[1] = String(invented.stateRoot)))).to.equal("SIGNATURE_INVALID");
-      expect(by((votes) => (votes.data[0] = toBeHex(4044)))).to.equal("NOT_ADJACENT");
+      expect(
+        by((votes) => {
+          votes.signature = votesOf(at(4046)).signature;
+        }),
+      ).to.equal("SIGNATURE_INVALID");
+      expect(
+        by((votes) => {
+          votes.signature = "0x";
+        }),
+      ).to.equal("SIGNATURE_INVALID");
+      expect(
+        by((votes) => {
+          votes.bits = "0x07";
+        }),
+      ).to.equal("SIGNATURE_INVALID");
+      expect(
+        by((votes) => {
+          votes.bits = "0x1f";
+        }),
+      ).to.equal("MALFORMED");
+      expect(
+        by((votes) => {
+          votes.bits = "0x03";
+        }),
+      ).to.equal("TOO_FEW_VOTES");
+      expect(
+        by((votes) => {
+          votes.data[1] = String(invented.stateRoot);
+        }),
+      ).to.equal("SIGNATURE_INVALID");
+      expect(
+        by((votes) => {
+          votes.data[0] = toBeHex(4044);
+        }),
+      ).to.equal("NOT_ADJACENT");
       expect(by((votes) => votes.data.splice(0, 4))).to.equal("NOT_ADJACENT");
     });
 

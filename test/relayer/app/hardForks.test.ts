@@ -38,7 +38,9 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
       );
     endpoints = await Promise.all([0, 1].map(serve));
   });
-  beforeEach(() => void (results = []));
+  beforeEach(() => {
+    results = [];
+  });
   after(() => Promise.all(endpoints.map((each) => each.stop())));
 
   const providers = () => endpoints.map(({ url }, at) => ({ url, operator: `provider-${at}` }));

@@ -34,7 +34,8 @@ describe("A rotation to a remote signing key", () => {
 
   beforeEach(async () => {
     deployment = await loadFixture(deployRunningHome);
-    [endpoint, signer] = [await startInProcessEndpoint(), await startRemoteSigner(next)];
+    endpoint = await startInProcessEndpoint();
+    signer = await startRemoteSigner(next);
     store = await Store.open({ sqlite: ":memory:" });
     const folder = temporaryFolder("key-rotation-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.deploymentFile));

@@ -96,12 +96,32 @@ describe("relayer configuration", () => {
   /** Name of the rejected key, and the change to the minimal document that makes it invalid. */
   const rejected: readonly (readonly [string, (document: Document) => void])[] = [
     ["operator", (document) => delete document.operator],
-    ["operatr", (document) => (document.operatr = "x")],
-    ["roles.atestor", (document) => (document.roles = { atestor: true })],
-    ["send", (document) => (document.send = "yes please")],
+    [
+      "operatr",
+      (document) => {
+        document.operatr = "x";
+      },
+    ],
+    [
+      "roles.atestor",
+      (document) => {
+        document.roles = { atestor: true };
+      },
+    ],
+    [
+      "send",
+      (document) => {
+        document.send = "yes please";
+      },
+    ],
     ["send", (document) => watch(document, { send: false })],
     ["api.channels", (document) => watch(document, { api: { channels: true } })],
-    ["chains", (document) => (document.api = { channels: true })],
+    [
+      "chains",
+      (document) => {
+        document.api = { channels: true };
+      },
+    ],
     ["sender", (document) => watch(document, { sender: undefined })],
     ["chains", (document) => watch(document, { chains: minimal().chains })],
     ["rollup.cacheMegabytes", (document) => follow(document, { rollup: { cacheMegabytes: 127 } })],
@@ -122,17 +142,67 @@ describe("relayer configuration", () => {
     ["sender", (document) => follow(document, { submitEvidence: true, roles: { certifier: true }, sender: undefined })],
     ["roles", (document) => follow(document, { submitEvidence: true, roles: {} })],
     ["chains", (document) => follow(document, { submitEvidence: true, roles: { deliverer: true }, ...minimal() })],
-    ["signer.rpc", (document) => (document.signer = remote("http://signer.example.net"))],
-    ["signer.address", (document) => (document.signer = { rpc: "https://signer.net" })],
-    ["sender.rpc", (document) => (document.sender = remote({ 31337: "http://10.0.0.5:8550" }))],
-    ["sender.rpc.31338", (document) => (document.sender = remote({ 31337: "https://a.net", 31338: "http://a.net" }))],
-    ["nextSigner", (document) => (document.nextSigner = remote("https://signer.net"))],
+    [
+      "signer.rpc",
+      (document) => {
+        document.signer = remote("http://signer.example.net");
+      },
+    ],
+    [
+      "signer.address",
+      (document) => {
+        document.signer = { rpc: "https://signer.net" };
+      },
+    ],
+    [
+      "sender.rpc",
+      (document) => {
+        document.sender = remote({ 31337: "http://10.0.0.5:8550" });
+      },
+    ],
+    [
+      "sender.rpc.31338",
+      (document) => {
+        document.sender = remote({ 31337: "https://a.net", 31338: "http://a.net" });
+      },
+    ],
+    [
+      "nextSigner",
+      (document) => {
+        document.nextSigner = remote("https://signer.net");
+      },
+    ],
     ["chains", (document) => Object.assign(document, { chains: "none" })],
-    ["chains.0.endpoint", (document) => (document.chains[0]!.endpoint = "http://127.0.0.1")],
-    ["chains.0.rpcUrls", (document) => (document.chains[0]!.rpcUrls = [])],
-    ["chains.0.rpcUrls.0", (document) => (document.chains[0]!.rpcUrls = ["ws://127.0.0.1"])],
-    ["chains.0.rpcUrls", (document) => (document.chains[0]!.rpcUrls = ["http://a.b", "http://a.b"])],
-    ["chains.0.quorum", (document) => (document.chains[0]!.quorum = 2)],
+    [
+      "chains.0.endpoint",
+      (document) => {
+        document.chains[0]!.endpoint = "http://127.0.0.1";
+      },
+    ],
+    [
+      "chains.0.rpcUrls",
+      (document) => {
+        document.chains[0]!.rpcUrls = [];
+      },
+    ],
+    [
+      "chains.0.rpcUrls.0",
+      (document) => {
+        document.chains[0]!.rpcUrls = ["ws://127.0.0.1"];
+      },
+    ],
+    [
+      "chains.0.rpcUrls",
+      (document) => {
+        document.chains[0]!.rpcUrls = ["http://a.b", "http://a.b"];
+      },
+    ],
+    [
+      "chains.0.quorum",
+      (document) => {
+        document.chains[0]!.quorum = 2;
+      },
+    ],
     ["chains.0.rpcUrls.0", (document) => live(document, ["https://rpc.one.net", NAMED[1]])],
     ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ url: "https://rpc.one.net" }, NAMED[1]])],
     ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ ...NAMED[0], operator: "One Ltd" }, NAMED[1]])],
@@ -144,17 +214,67 @@ describe("relayer configuration", () => {
     ["chains.0.quorum", (document) => live(document, NAMED, { quorum: 1 })],
     ["chains.0.quorum", (document) => live(document, [...NAMED, { ...NAMED[1], url: "http://c.d" }], { quorum: 3 })],
     ["chains.0.quorum", (document) => live(document, [NAMED[0], { ...NAMED[1], own: true }], { quorum: 1 })],
-    ["chains.0.finality", (document) => (document.chains[0]!.finality = "soon")],
-    ["chains.0.gateway", (document) => (document.chains[0]!.gateway = addressOf("aa"))],
+    [
+      "chains.0.finality",
+      (document) => {
+        document.chains[0]!.finality = "soon";
+      },
+    ],
+    [
+      "chains.0.gateway",
+      (document) => {
+        document.chains[0]!.gateway = addressOf("aa");
+      },
+    ],
     ["chains.0.deployment", (document) => delete document.chains[0]!.deployment],
-    ["chains.0.deployment", (document) => (document.chains[0]!.deployment = "missing.json")],
-    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.slice(9)))],
-    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("Gateway", "A")))],
-    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("true", "false")))],
-    ["chains.0.payout", (document) => (document.chains[0]!.payout = "ab".repeat(20))],
-    ["chains.0.pollMs", (document) => (document.chains[0]!.pollMs = 1)],
-    ["chains.0.maxGasPriceGwei", (document) => (document.chains[0]!.maxGasPriceGwei = 0)],
-    ["chains.0.minGasPriceGwei", (document) => (document.chains[0]!.minGasPriceGwei = 0)],
+    [
+      "chains.0.deployment",
+      (document) => {
+        document.chains[0]!.deployment = "missing.json";
+      },
+    ],
+    [
+      "chains.0.deployment",
+      ({ chains }) => {
+        chains[0]!.deployment = spoiled((text) => text.slice(9));
+      },
+    ],
+    [
+      "chains.0.deployment",
+      ({ chains }) => {
+        chains[0]!.deployment = spoiled((text) => text.replace("Gateway", "A"));
+      },
+    ],
+    [
+      "chains.0.deployment",
+      ({ chains }) => {
+        chains[0]!.deployment = spoiled((text) => text.replace("true", "false"));
+      },
+    ],
+    [
+      "chains.0.payout",
+      (document) => {
+        document.chains[0]!.payout = "ab".repeat(20);
+      },
+    ],
+    [
+      "chains.0.pollMs",
+      (document) => {
+        document.chains[0]!.pollMs = 1;
+      },
+    ],
+    [
+      "chains.0.maxGasPriceGwei",
+      (document) => {
+        document.chains[0]!.maxGasPriceGwei = 0;
+      },
+    ],
+    [
+      "chains.0.minGasPriceGwei",
+      (document) => {
+        document.chains[0]!.minGasPriceGwei = 0;
+      },
+    ],
     [
       "chains.0.maxGasPriceGwei",
       (document) => Object.assign(document.chains[0]!, { minGasPriceGwei: 1, maxGasPriceGwei: 1.2 }),
@@ -163,29 +283,57 @@ describe("relayer configuration", () => {
       "chains.0.maxGasPriceGwei",
       (document) => live(document, NAMED, { deployment: writeDeploymentFile(56), maxGasPriceGwei: 0.05 }),
     ],
-    ["chains.0.maxBlobGasPriceGwei", (document) => (document.chains[0]!.maxBlobGasPriceGwei = 0)],
+    [
+      "chains.0.maxBlobGasPriceGwei",
+      (document) => {
+        document.chains[0]!.maxBlobGasPriceGwei = 0;
+      },
+    ],
     [
       "chains.2.name",
       (document) => document.chains.push({ ...document.chains[0], deployment: writeDeploymentFile(31339) }),
     ],
-    ["chains.1.deployment", (document) => (document.chains[1]!.deployment = LEFT)],
+    [
+      "chains.1.deployment",
+      (document) => {
+        document.chains[1]!.deployment = LEFT;
+      },
+    ],
     [
       "chains",
       (document) =>
-        [31337, 31338].forEach((id, at) => (document.chains[at]!.deployment = writeDeploymentFile(id, HOME_CONTRACTS))),
+        [31337, 31338].forEach((id, at) => {
+          document.chains[at]!.deployment = writeDeploymentFile(id, HOME_CONTRACTS);
+        }),
     ],
     ["lanes", (document) => Object.assign(document, { lanes: [], roles: { deliverer: true } })],
-    ["lanes.0.1", (document) => (document.lanes = [["left", "nowhere"]])],
-    ["lanes.0", (document) => (document.lanes = [["left", "left"]])],
+    [
+      "lanes.0.1",
+      (document) => {
+        document.lanes = [["left", "nowhere"]];
+      },
+    ],
+    [
+      "lanes.0",
+      (document) => {
+        document.lanes = [["left", "left"]];
+      },
+    ],
     [
       "lanes.1",
-      (document) =>
-        (document.lanes = [
+      (document) => {
+        document.lanes = [
           ["left", "right"],
           ["right", "left"],
-        ]),
+        ];
+      },
     ],
-    ["signer", (document) => (document.roles = { attestor: true })],
+    [
+      "signer",
+      (document) => {
+        document.roles = { attestor: true };
+      },
+    ],
     [
       "sender",
       (document) => {
@@ -193,13 +341,48 @@ describe("relayer configuration", () => {
         document.send = true;
       },
     ],
-    ["signer.privateKey", (document) => (document.signer = { privateKey: "0x12" })],
-    ["store", (document) => (document.store = { mysql: "x" })],
-    ["store.postgres", (document) => (document.store = { postgres: "mysql://x" })],
-    ["api.port", (document) => (document.api = { port: 70_000 })],
-    ["peers.static.0", (document) => (document.peers = { static: ["nonsense"] })],
-    ["peers.fromRegistry", (document) => (document.peers = { fromRegistry: true })],
-    ["logLevel", (document) => (document.logLevel = "loud")],
+    [
+      "signer.privateKey",
+      (document) => {
+        document.signer = { privateKey: "0x12" };
+      },
+    ],
+    [
+      "store",
+      (document) => {
+        document.store = { mysql: "x" };
+      },
+    ],
+    [
+      "store.postgres",
+      (document) => {
+        document.store = { postgres: "mysql://x" };
+      },
+    ],
+    [
+      "api.port",
+      (document) => {
+        document.api = { port: 70_000 };
+      },
+    ],
+    [
+      "peers.static.0",
+      (document) => {
+        document.peers = { static: ["nonsense"] };
+      },
+    ],
+    [
+      "peers.fromRegistry",
+      (document) => {
+        document.peers = { fromRegistry: true };
+      },
+    ],
+    [
+      "logLevel",
+      (document) => {
+        document.logLevel = "loud";
+      },
+    ],
   ];
   for (const [key, spoil] of rejected) {
     it(`refuses a wrong ${key} and names it (${spoil.toString().replace(/\s+/g, " ").slice(14, 70)}…)`, () => {

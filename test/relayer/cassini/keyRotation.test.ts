@@ -33,8 +33,11 @@ describe("A relayer with two signing keys", () => {
   }
 
   beforeEach(async () => {
-    [here, there] = [new FakeChain(THERE, epochOf(1n, OLD_SET)), new FakeChain(BACK, epochOf(1n, OLD_SET))];
-    [alice, bob, isCutOff] = [new Operator("alice"), new Operator("bob"), false];
+    here = new FakeChain(THERE, epochOf(1n, OLD_SET));
+    there = new FakeChain(BACK, epochOf(1n, OLD_SET));
+    alice = new Operator("alice");
+    bob = new Operator("bob");
+    isCutOff = false;
     signer = await startRemoteSigner(walletOf("alice's next key"));
     alice.nextSigner = signer.key;
     for (const chain of [here, there]) chain.settle();

@@ -145,7 +145,8 @@ describe("runCassini over two model chains", () => {
   });
 
   it("allows for the target's minimum gas in the first attempt", async () => {
-    [there.minGas, there.requiredGas] = [3_000_000n, 3_000_000n];
+    there.minGas = 3_000_000n;
+    there.requiredGas = 3_000_000n;
     here.send();
     here.settle();
     await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 3_600_000 })));

@@ -95,7 +95,13 @@ describe("A relayer that sees a validator misbehave", () => {
       newest = (await network.provider.send("eth_getBlockByNumber", ["latest", false])) as { readonly number: string };
       return BigInt(newest.number);
     };
-    return { url, stall, resume: () => void (newest = undefined) };
+    return {
+      url,
+      stall,
+      resume: () => {
+        newest = undefined;
+      },
+    };
   }
 
   /** Posts an invalid batch and a descendant. `refute` rolls both back. */

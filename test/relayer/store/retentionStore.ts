@@ -118,7 +118,9 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
     it("signs no conflict while another process prunes [STORE-2]", async () => {
       const { attestations } = await another();
       let isDone = false;
-      const pruning = pruneTo(4n).finally(() => (isDone = true));
+      const pruning = pruneTo(4n).finally(() => {
+        isDone = true;
+      });
       for (let i = 0; i < 200 && !isDone; i++) {
         expect(await codeOf(attestations.sign(LANE, { ...headerOf(6n), toSeq: 2n }, OWN))).not.to.equal("signed");
       }

@@ -39,7 +39,8 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
 
     beforeEach(async () => {
       sqlite = join(temporaryFolder("sign-once-"), "relayer.sqlite");
-      [signer, store] = [await startRemoteSigner(walletOf("alice")), await Store.open({ sqlite })];
+      signer = await startRemoteSigner(walletOf("alice"));
+      store = await Store.open({ sqlite });
     });
     afterEach(() => Promise.all([signer.stop(), store.close()]));
 

@@ -168,7 +168,9 @@ function shouldBehaveLikeAStore(
         const broken = { name: "broken", statements: ["create table half (a bigint)", "create nonsense"] };
         await migrate(engine, MIGRATIONS);
         let failed = false;
-        await migrate(engine, [...MIGRATIONS, broken]).catch(() => (failed = true));
+        await migrate(engine, [...MIGRATIONS, broken]).catch(() => {
+          failed = true;
+        });
         expect(failed).to.equal(true);
         expect(await schemaVersion(engine, STORE_SCHEMA)).to.equal(MIGRATIONS.length);
         expect((await engine.db.introspection.getTables()).map((table) => table.name)).not.to.include("half");
@@ -219,7 +221,9 @@ function shouldBehaveLikeAStore(
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined });
       const record = { cursor: 20n, messages: messagesUpTo(2n), results: [], header: headerAt(20n, 2n, id("acc 2")) };
       let failed = false;
-      await store.blocks.record(LANE, record).catch(() => (failed = true));
+      await store.blocks.record(LANE, record).catch(() => {
+        failed = true;
+      });
       expect(failed).to.equal(true);
       expect(await store.lanes.cursor(LANE)).to.equal(10n);
       expect((await store.blocks.headers(LANE, 0n, 10_000)).at(-1)).to.equal(undefined);
@@ -260,7 +264,9 @@ function shouldBehaveLikeAStore(
           await repositories.attestations.sign(LANE, headerAt(10n, 1n, id("a")), testSigner("one"));
           throw stop;
         })
-        .catch((error: unknown) => (caught = error));
+        .catch((error: unknown) => {
+          caught = error;
+        });
       expect(caught).to.equal(stop);
       expect(await store.lanes.cursor(LANE)).to.equal(undefined);
       expect(await store.attestations.bySigner(LANE, undefined, 0n, 10)).to.deep.equal([]);

@@ -46,7 +46,8 @@ describe("watchtower guard", () => {
     chain = new FakeChannels();
     chain.set(channel, { phase: "open" });
     events = [];
-    [now, setBack] = [100 * HOUR_MS, 0];
+    now = 100 * HOUR_MS;
+    setBack = 0;
     guard = start();
   });
 

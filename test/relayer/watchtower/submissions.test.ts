@@ -72,18 +72,88 @@ describe("watchtower submissions", () => {
 
   const rejected: readonly (readonly [title: string, change: (body: Body) => void, status: number, code: string])[] = [
     ["a body without a state", (body) => delete body.state, 400, "BAD_REQUEST"],
-    ["a key that it does not know", (body) => (body.hurry = true), 400, "BAD_REQUEST"],
-    ["a number that is none", (body) => (stateOf(body).version = "0x1"), 400, "BAD_REQUEST"],
-    ["a version above 64 bits", (body) => (stateOf(body).version = (1n << 64n).toString()), 400, "BAD_REQUEST"],
-    ["a signature of 65 bytes", (body) => (body.signatures = [`0x${"11".repeat(65)}`]), 400, "BAD_REQUEST"],
-    ["another chain", (body) => (body.chainId = "56"), 404, "UNKNOWN_CHAIN"],
-    ["version 0", (body) => (stateOf(body).version = "0"), 422, "NOTHING_TO_KEEP"],
-    ["a channel that cannot be", (body) => (channelOf(body).challengeSeconds = "1"), 422, "STATE_REJECTED"],
-    ["balances that are not the deposits", (body) => (stateOf(body).balances = ["1", "2"]), 422, "STATE_REJECTED"],
+    [
+      "a key that it does not know",
+      (body) => {
+        body.hurry = true;
+      },
+      400,
+      "BAD_REQUEST",
+    ],
+    [
+      "a number that is none",
+      (body) => {
+        stateOf(body).version = "0x1";
+      },
+      400,
+      "BAD_REQUEST",
+    ],
+    [
+      "a version above 64 bits",
+      (body) => {
+        stateOf(body).version = (1n << 64n).toString();
+      },
+      400,
+      "BAD_REQUEST",
+    ],
+    [
+      "a signature of 65 bytes",
+      (body) => {
+        body.signatures = [`0x${"11".repeat(65)}`];
+      },
+      400,
+      "BAD_REQUEST",
+    ],
+    [
+      "another chain",
+      (body) => {
+        body.chainId = "56";
+      },
+      404,
+      "UNKNOWN_CHAIN",
+    ],
+    [
+      "version 0",
+      (body) => {
+        stateOf(body).version = "0";
+      },
+      422,
+      "NOTHING_TO_KEEP",
+    ],
+    [
+      "a channel that cannot be",
+      (body) => {
+        channelOf(body).challengeSeconds = "1";
+      },
+      422,
+      "STATE_REJECTED",
+    ],
+    [
+      "balances that are not the deposits",
+      (body) => {
+        stateOf(body).balances = ["1", "2"];
+      },
+      422,
+      "STATE_REJECTED",
+    ],
     ["too few signatures", (body) => (body.signatures as string[]).pop(), 422, "STATE_REJECTED"],
     ["swapped signatures", (body) => (body.signatures as string[]).reverse(), 422, "STATE_REJECTED"],
-    ["signatures of another version", (body) => (stateOf(body).version = "8"), 422, "STATE_REJECTED"],
-    ["signatures of another channel", (body) => (channelOf(body).nonce = "2"), 422, "STATE_REJECTED"],
+    [
+      "signatures of another version",
+      (body) => {
+        stateOf(body).version = "8";
+      },
+      422,
+      "STATE_REJECTED",
+    ],
+    [
+      "signatures of another channel",
+      (body) => {
+        channelOf(body).nonce = "2";
+      },
+      422,
+      "STATE_REJECTED",
+    ],
   ];
   for (const [title, change, status, code] of rejected) {
     it(`refuses ${title} with ${code}, and keeps nothing`, async () => {

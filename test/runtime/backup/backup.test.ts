@@ -176,7 +176,10 @@ describe("A backup", () => {
     const attempts = [
       () => createBackup({ ...plan, items: [...plan.items, shrunk] }, join(backups, "new"), BACKUP),
       () => createBackup(plan, join(backups, "old"), BACKUP),
-      () => (rmSync(join(folder, "keys/a.json")), createBackup(plan, join(backups, "new"), BACKUP)),
+      () => {
+        rmSync(join(folder, "keys/a.json"));
+        return createBackup(plan, join(backups, "new"), BACKUP);
+      },
     ];
     for (const attempt of attempts) expect(await codeOf(attempt())).to.equal("BACKUP_FAILED");
     expect(filesIn(backups)).to.deep.equal({ old: "old" });
@@ -186,7 +189,9 @@ describe("A backup", () => {
 describe("A restore", () => {
   let file = "";
   let bytes = Buffer.alloc(0);
-  before(async () => (bytes = readFileSync((file = await backUp(installation().plan)))));
+  before(async () => {
+    bytes = readFileSync((file = await backUp(installation().plan)));
+  });
 
   it("changes nothing if a different file, or a database's journal, is in the way", async () => {
     for (const name of ["relayer.yaml", "keys/a.json", "data/files/empty", "data/files/large-wal"]) {

@@ -14,8 +14,12 @@ describe("a relayer's HTTP request", () => {
   let end: AbortController;
   const environment = process.env;
   // Without the proxy that this machine may have.
-  before(() => (process.env = {}));
-  after(() => (process.env = environment));
+  before(() => {
+    process.env = {};
+  });
+  after(() => {
+    process.env = environment;
+  });
   afterEach(() => server.close().closeAllConnections());
 
   async function ask(listener: RequestListener, host = "127.0.0.1") {

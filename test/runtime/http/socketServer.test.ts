@@ -34,7 +34,9 @@ describe("SocketServer", () => {
   async function connect(autoPong = true) {
     const socket = new WebSocket(`ws://127.0.0.1:${(server.address() as AddressInfo).port}${PATH}`, { autoPong });
     let pings = 0;
-    socket.on("ping", () => (pings += 1));
+    socket.on("ping", () => {
+      pings += 1;
+    });
     await once(socket, "open");
     const countPings = async (): Promise<number> => {
       // The echo arrives after every ping that the server has sent so far.

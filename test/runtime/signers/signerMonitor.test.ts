@@ -17,7 +17,10 @@ describe("The monitor of remote signers", () => {
   let lines: string[];
 
   beforeEach(async () => {
-    [signer, metrics, clock, lines] = [await startRemoteSigner(WALLET), new SignerMetrics(), new HandClock(), []];
+    signer = await startRemoteSigner(WALLET);
+    metrics = new SignerMetrics();
+    clock = new HandClock();
+    lines = [];
     const log = createLog({ operator: "test", level: "info" }, { write: (line) => void lines.push(line) });
     monitor = new SignerMonitor({ log, metrics, clock });
     key = (await monitor.open("signer", signer.source, { prompt: undefined, warn: () => undefined })) as RemoteKey;
@@ -47,7 +50,12 @@ describe("The monitor of remote signers", () => {
   });
 
   it("reports a signer that lists its key but does not sign, until it signs or the work is no longer needed", async () => {
-    for (const recover of [sign, async () => void (clock.time += 120_000)]) {
+    for (const recover of [
+      sign,
+      async () => {
+        clock.time += 120_000;
+      },
+    ]) {
       signer.isDown = true;
       expect(await sign()).to.equal("SIGNER_UNAVAILABLE");
       signer.isDown = false;

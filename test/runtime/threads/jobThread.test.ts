@@ -7,7 +7,9 @@ const outcomeOf = (asked: Promise<unknown>): Promise<unknown> => asked.catch((er
 describe("a thread that does jobs", () => {
   let thread: JobThread<EndingJobs>;
 
-  beforeEach(() => (thread = new JobThread(require.resolve("./endingThread"))));
+  beforeEach(() => {
+    thread = new JobThread(require.resolve("./endingThread"));
+  });
   afterEach(() => thread.close());
 
   it("rejects a job that fails, and does those behind it", async () => {

@@ -12,7 +12,9 @@ const failureOf = (call: Promise<unknown>): Promise<unknown> =>
 
 describe("A link between threads", () => {
   let channel: MessageChannel;
-  beforeEach(() => (channel = new MessageChannel()));
+  beforeEach(() => {
+    channel = new MessageChannel();
+  });
   afterEach(() => channel.port1.close());
 
   function linked<Calls extends Offered>(calls: Calls) {
@@ -22,7 +24,10 @@ describe("A link between threads", () => {
   it("gives each call its own answer, in whichever order they come", async () => {
     let release = (): void => undefined;
     const { near } = linked({
-      slow: () => new Promise<bigint>((resolve) => (release = () => resolve(1n))),
+      slow: () =>
+        new Promise<bigint>((resolve) => {
+          release = () => resolve(1n);
+        }),
       twice: (value: bigint) => new Map([[value, 2n * value]]),
     });
     const slow = near.ask("slow");
@@ -33,12 +38,17 @@ describe("A link between threads", () => {
 
   it("sends the batched calls of one turn in one message, and keeps their order with other calls", async () => {
     const calls: string[] = [];
-    const note = (text: string): string => (calls.push(text), text);
+    const note = (text: string): string => {
+      calls.push(text);
+      return text;
+    };
     const batching = { names: ["often"] };
     const near = new ThreadLink<Record<"often" | "rarely", typeof note>>(channel.port1, {}, batching);
     new ThreadLink(channel.port2, { often: note, rarely: note }, batching);
     let messages = 0;
-    channel.port2.on("message", () => (messages += 1));
+    channel.port2.on("message", () => {
+      messages += 1;
+    });
     expect(await Promise.all([near.ask("often", "a"), near.ask("often", "b")])).to.deep.equal(["a", "b"]);
     expect(messages).to.equal(1);
     near.tell("often", "c");
@@ -70,7 +80,13 @@ describe("A link between threads", () => {
 
   it("aborts a call at both ends, with the caller's reason", async () => {
     let aborted: Promise<unknown> | undefined;
-    const { near } = linked({ wait: (signal: AbortSignal) => (aborted = once(signal, "abort")), one: () => 1 });
+    const { near } = linked({
+      wait: (signal: AbortSignal) => {
+        aborted = once(signal, "abort");
+        return aborted;
+      },
+      one: () => 1,
+    });
     const caller = new AbortController();
     const reason = new Error("enough");
     const waiting = failureOf(near.ask("wait", caller.signal));

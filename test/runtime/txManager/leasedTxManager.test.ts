@@ -216,7 +216,9 @@ describe("LeasedTxManager", () => {
     const calls = txManagerCalls(first.txManager);
     // The other thread is busy: it learns of the term's end only when it is told.
     let tell = (): void => undefined;
-    const told = new Promise<void>((resolve) => (tell = resolve));
+    const told = new Promise<void>((resolve) => {
+      tell = resolve;
+    });
     const termEnded: TxManagerCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
     const main = new ThreadLink(port1, { ...calls, termEnded });
     const remote = new RemoteTxManager(ACCOUNT.sender, new ThreadLink<TxManagerCalls>(port2, {}));

@@ -95,7 +95,9 @@ describe("SimpleTxManager", () => {
 
   describe("with a remote signer", () => {
     let signer: RemoteSigner;
-    beforeEach(async () => (signer = await startRemoteSigner(wallet)));
+    beforeEach(async () => {
+      signer = await startRemoteSigner(wallet);
+    });
     afterEach(() => signer.stop());
 
     const attemptsOf = async (key: string) => (await store.find(idOf(key)))?.attempts ?? [];
@@ -150,7 +152,9 @@ describe("SimpleTxManager", () => {
 
     it("does not give up a call because its replacements could not be signed", async () => {
       await node.rpc("evm_setAutomine", [false]);
-      const observe = ({ kind }: TxManagerEvent): void => void (signer.isDown ||= kind === "sent");
+      const observe = ({ kind }: TxManagerEvent): void => {
+        signer.isDown ||= kind === "sent";
+      };
       const outcome = txManager({ signer: signer.key, maxBumps: 1, observe }).submit(request("a"), signal);
       outcome.catch(() => undefined);
       await until("the signer has been asked four times", () => signer.requests > 3);
@@ -615,7 +619,9 @@ function crashAt(
 ): { readonly crashing: TransactionStore; readonly crashed: Promise<void> } {
   let steps = 0;
   let crash: () => void = () => undefined;
-  const crashed = new Promise<void>((resolve) => (crash = resolve));
+  const crashed = new Promise<void>((resolve) => {
+    crash = resolve;
+  });
   const never = new Promise<never>(() => undefined);
   const pass = async (): Promise<void> => {
     if (steps++ < step) return;

@@ -10,7 +10,9 @@ describe("The host of a board", () => {
   let host: BoardHost;
 
   beforeEach(() => {
-    [now, sent, played] = [0, [], []];
+    now = 0;
+    sent = [];
+    played = [];
     host = new BoardHost(
       (message) => sent.push(message),
       async (move) => void played.push(move),
@@ -46,7 +48,10 @@ describe("The host of a board", () => {
       (message) => sent.push(message),
       async () => undefined,
       options,
-      () => (now += 1_000),
+      () => {
+        now += 1_000;
+        return now;
+      },
     );
     const invalid = [
       ...["15:13", ["Enter your recovery phrase"], [1.5], [NaN], [1e6], Array(2), Array(9).fill(0)].map((scores) => ({

@@ -16,14 +16,19 @@ describe("A local table", () => {
     const hosts = [0, 1].map((seat) => {
       const receive = boardClient(
         (request) => void host.receive(request),
-        (each) => (shown[seat] = each),
+        (each) => {
+          shown[seat] = each;
+        },
       );
       const settings = { isBot: false, language: "en" };
       const host: BoardHost = new BoardHost(
         receive,
         (move) => table!.play(seat, move),
         settings,
-        () => (now += 1_000),
+        () => {
+          now += 1_000;
+          return now;
+        },
       );
       return host;
     });

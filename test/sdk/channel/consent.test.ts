@@ -53,7 +53,9 @@ async function holding(
   return {
     parties,
     held,
-    hold: (next) => void (type = next),
+    hold: (next) => {
+      type = next;
+    },
     release() {
       type = undefined;
       for (const send of held.splice(0)) send();
@@ -65,7 +67,10 @@ describe("ChannelClient: consent", () => {
   for (const host of [0, 1]) {
     it(`begins no round after participant ${host} gave its invitation up, when the other accepts it later [CLIENT-9]`, async () => {
       let agree = (_isAccepted: boolean): void => undefined;
-      const acceptTerms = (): Promise<boolean> => new Promise((resolve) => (agree = resolve));
+      const acceptTerms = (): Promise<boolean> =>
+        new Promise((resolve) => {
+          agree = resolve;
+        });
       const parties = await table(2, () => ({ acceptTerms }));
       const [own, other] = host === 0 ? clientsOf(parties) : clientsOf([...parties].reverse());
       const given = new AbortController();
@@ -92,7 +97,10 @@ describe("ChannelClient: consent", () => {
 
   it("lets go of terms that a third one has declined, also who accepts them later", async () => {
     let agree = (_isAccepted: boolean): void => undefined;
-    const slowly = (): Promise<boolean> => new Promise((resolve) => (agree = resolve));
+    const slowly = (): Promise<boolean> =>
+      new Promise((resolve) => {
+        agree = resolve;
+      });
     const parties = await table(3, (me) => ({ acceptTerms: me === 0 ? slowly : ({ stake }) => stake < TERMS.stake }));
     const [zero, one] = clientsOf(parties);
     const isInvited = (times: number) => (): boolean =>

@@ -158,7 +158,9 @@ describe("Watchtower, over a relayer's own API", () => {
 
     it("goes on with what was agreed on meanwhile, and leaves out what was overtaken", async () => {
       let response = (): void => undefined;
-      const waiting = new Promise<void>((resolve) => (response = resolve));
+      const waiting = new Promise<void>((resolve) => {
+        response = resolve;
+      });
       const [one, two] = parties as [Party, Party];
       const feed = feedOf(one, async (url, init) => {
         await waiting;

@@ -51,11 +51,9 @@ describe("A studio's key at a hostile site", () => {
     new RollupClient({ rollup: THIEF, vault: THIEF }, provider).listGame(wallet, 1n, 0);
 
   beforeEach(async () => {
-    [told, signed, folder] = [
-      { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n },
-      [],
-      temporaryFolder("studio-"),
-    ];
+    told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n };
+    signed = [];
+    folder = temporaryFolder("studio-");
     server = createServer(async (request, reply) => {
       const onchain = { chains: [{ walletRpc: site }], contracts: told.contracts };
       if (request.method === "GET") {
@@ -71,7 +69,8 @@ describe("A studio's key at a hostile site", () => {
   it("signs for no more value and gas in a run than its limit", async () => {
     told.price = parseEther("0.02");
     expect(await run((studio) => list(studio).catch(() => list(studio)))).to.be.instanceOf(CommandError);
-    [told.price, told.gasPrice] = [1n, parseEther("1")];
+    told.price = 1n;
+    told.gasPrice = parseEther("1");
     expect(await run(list)).to.be.instanceOf(CommandError);
     await run(list, { spend: "1.1" });
     expect(signed).to.deep.equal([parseEther("0.04"), 2n]);

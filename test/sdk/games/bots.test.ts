@@ -28,7 +28,9 @@ async function play(rules: Rules, players: readonly Player[]): Promise<readonly 
   const table = await LocalTable.start(
     rules,
     players.map(() => 0n),
-    (next) => (positions = next),
+    (next) => {
+      positions = next;
+    },
   );
   for (;;) {
     const before = positions;
@@ -45,7 +47,9 @@ async function play(rules: Rules, players: readonly Player[]): Promise<readonly 
 describe("Bots", () => {
   let random: () => number;
 
-  beforeEach(() => (random = randomOf(1)));
+  beforeEach(() => {
+    random = randomOf(1);
+  });
 
   /** Returns the part of the points that a level wins against another one. A draw is half a point. */
   async function score(game: GameName, path: string, levels: readonly BotLevel[], games: number): Promise<number> {
@@ -110,7 +114,9 @@ describe("Bots", () => {
     const thiefOf = (move: Move | undefined): string => move?.note?.slice(66, 68) ?? "none";
     for (let place = 0; place < 7; place++) {
       let positions: readonly Position[] = [];
-      const table = await LocalTable.start(rules, [0n, 0n], (next) => (positions = next));
+      const table = await LocalTable.start(rules, [0n, 0n], (next) => {
+        positions = next;
+      });
       const first = await botMove(positions[0]!, {
         path: "heist",
         rules,
@@ -132,7 +138,12 @@ describe("Bots", () => {
       [undefined, false],
     ] as const) {
       let calls = 0;
-      const rules: Rules = Object.assign(Object.create(real), { play: async () => (calls++, next) });
+      const rules: Rules = Object.assign(Object.create(real), {
+        play: async () => {
+          calls++;
+          return next;
+        },
+      });
       expect((await botMove(position, { path: "7", rules, level: "hard" })) !== undefined).to.equal(hasMove);
       expect(calls).to.be.at.most(12_001);
     }

@@ -30,7 +30,8 @@ function site(tokenStatus = 200) {
       return Response.json({ parameters: { nonce: "", salt: "", cost: 1, keyPrefix: "" } });
     }
     if (path === "/tokens" && method === "POST") {
-      return (seen.valid.add(`t${++seen.sold}`), Response.json({ token: `t${seen.sold}` }));
+      seen.valid.add(`t${++seen.sold}`);
+      return Response.json({ token: `t${seen.sold}` });
     }
     seen.sent.push(token);
     if (!seen.valid.has(token)) return failure("TOKEN_REQUIRED");
@@ -38,10 +39,10 @@ function site(tokenStatus = 200) {
     if (path === "/account") seen.used.add(token);
     return Response.json(token);
   };
-  const connect = (url: string) => (
-    seen.sockets.push(url),
-    { readyState: 0, send() {}, close() {}, addEventListener() {} }
-  );
+  const connect = (url: string) => {
+    seen.sockets.push(url);
+    return { readyState: 0, send() {}, close() {}, addEventListener() {} };
+  };
   return { seen, server: { origin: ORIGIN, fetcher, connect } satisfies Server };
 }
 
@@ -63,7 +64,10 @@ describe("The SDK's client token", () => {
   it("may take longer than the timeout of the request that needs it", async () => {
     const { server } = site();
     const timeout = new AbortController();
-    const solve: Server["solve"] = (challenge) => (timeout.abort(), solveChallenge(challenge));
+    const solve: Server["solve"] = (challenge) => {
+      timeout.abort();
+      return solveChallenge(challenge);
+    };
     const response = await fetcherOf({ ...server, solve })(`${ORIGIN}/x`, {
       method: "GET",
       headers: {},

@@ -5,7 +5,9 @@ describe("an impatient read", () => {
   function scene({ isHurried = true, hasNews = false }) {
     const responses: ((value: string) => void)[] = [];
     let onLate = (): void => undefined;
-    const late = new Promise<void>((resolve) => (onLate = resolve));
+    const late = new Promise<void>((resolve) => {
+      onLate = resolve;
+    });
     const source = () => new Promise<string>((resolve) => responses.push(resolve));
     const { read, interrupt, finish } = impatient(source, {
       isHurried: () => isHurried,

@@ -99,7 +99,11 @@ const withSite = (test: (site: Site) => Promise<void>) =>
   withSeats(async (seats: SeatScene) => {
     const streams: ServerResponse[] = [];
     const upstream = createServer(({ url }, response) => {
-      if (url === "/api/stream") return void (response.write(":\n\n"), streams.push(response));
+      if (url === "/api/stream") {
+        response.write(":\n\n");
+        streams.push(response);
+        return;
+      }
       if (url?.startsWith("/api")) return void response.writeHead(404).end("{}");
       response.end(JSON.stringify({ jsonrpc: "2.0", id: 1, result: { timestamp: toBeHex(now()) } }));
     });
@@ -210,7 +214,9 @@ describe("The messages of a game that is played with the SDK", () => {
   it(
     "still finish the game if the seat lane's sockets become silent without closing",
     withSite(async ({ network, play }) => {
-      await play((moves) => (network.isLaneCut = moves >= 3));
+      await play((moves) => {
+        network.isLaneCut = moves >= 3;
+      });
     }),
   );
 });

@@ -44,10 +44,14 @@ class Players {
     };
     const store: KeyStore = {
       ...this.keys,
-      put: (name, value) => ((this.stored += Number(name.startsWith("seat:"))), this.keys.put(name, value)),
+      put: (name, value) => {
+        this.stored += Number(name.startsWith("seat:"));
+        return this.keys.put(name, value);
+      },
     };
     const options = { api: apiOf(server), session, store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) };
-    [this.tables, this.closed] = [[], new AbortController()];
+    this.tables = [];
+    this.closed = new AbortController();
     for (const who of [0, 1]) {
       const key = walletOf(who).address.toLowerCase();
       const signText = (text: string) => signTextAs(who, text);
@@ -115,7 +119,8 @@ describe("A table in the seat lane", () => {
     withPlayers(async (players) => {
       await players.sit();
       await until("both players are subscribed", () => players.subscribed === 2);
-      [players.fetcher, players.connect] = [() => Promise.reject(new TypeError("blocked")), noSockets];
+      players.fetcher = () => Promise.reject(new TypeError("blocked"));
+      players.connect = noSockets;
       for (const table of players.tables) table.poll();
       await players.finish();
     }),
@@ -146,7 +151,8 @@ describe("A table in the seat lane", () => {
   it(
     "needs no public request after a reload, no WebSocket class, no correct clock and no preflight",
     withPlayers(async (players) => {
-      [players.connect, players.seats.aheadMs] = [noSockets, 3_600_000];
+      players.connect = noSockets;
+      players.seats.aheadMs = 3_600_000;
       await players.sit();
       await until("both seat tokens are stored", () => players.stored === 2);
       await players.leave();

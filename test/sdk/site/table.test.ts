@@ -64,7 +64,8 @@ class Game {
       ...more,
     });
     const closed = new AbortController();
-    const following = (this.ended = table.follow(closed.signal));
+    const following = table.follow(closed.signal);
+    this.ended = following;
     this.followed.push(async () => {
       closed.abort();
       await following;
@@ -424,10 +425,10 @@ describe("A seat at a table", () => {
         await until("the table shows the payout", () => table.view.isPaid);
         expect(table.view).to.include({ phase: "over", isProvisional: true });
         game.fetcher = fetch;
-        await until(
-          "the session is finished",
-          async () => (table.poll(), (await game.scene.api.finished(game.session)) !== undefined),
-        );
+        await until("the session is finished", async () => {
+          table.poll();
+          return (await game.scene.api.finished(game.session)) !== undefined;
+        });
         await until("the table shows the payout", () => table.view.isPaid);
         expect(table.view.isProvisional).to.equal(true);
         posted.push(ending.state);

@@ -13,13 +13,23 @@ class Scene {
     const socket = {
       readyState,
       send: (text: string) => void this.sent.push(text),
-      addEventListener: (_type: "message", listener: () => void) => void (this.heard = listener),
+      addEventListener: (_type: "message", listener: () => void) => {
+        this.heard = listener;
+      },
     };
     const after = (work: () => void): (() => void) => {
       this.pending = work;
-      return () => (this.pending = undefined);
+      return () => {
+        this.pending = undefined;
+      };
     };
-    this.stop = watchSocket(socket, () => (this.deaths += 1), after);
+    this.stop = watchSocket(
+      socket,
+      () => {
+        this.deaths += 1;
+      },
+      after,
+    );
   }
 
   text(): void {

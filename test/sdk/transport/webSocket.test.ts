@@ -59,7 +59,8 @@ describe("WebSocketTransport", () => {
 
   beforeEach(async () => {
     stopped = new AbortController();
-    [alice, bob] = [new WebSocketTransport(), new WebSocketTransport()];
+    alice = new WebSocketTransport();
+    bob = new WebSocketTransport();
     server = await servePeers(peers());
   });
 

@@ -26,7 +26,9 @@ const at = (x: number) => ({ parcel: [x, 0] }) as const;
 
 describe("A host", () => {
   let town = new FileServerScene();
-  beforeEach(() => void (town = new FileServerScene()));
+  beforeEach(() => {
+    town = new FileServerScene();
+  });
   afterEach(() => town.stop());
 
   it("takes what a parcel, a work or an account names, before the index knows of it", async () => {
@@ -172,7 +174,9 @@ describe("A host", () => {
     await first.refresh();
     town.list(ALICE, TWO, 0);
     await first.put([TWO], { account: ALICE });
-    [town.parcels, town.listings, town.blocked] = [[], [], [digestOf(fileIdOf(TWO).cid)]];
+    town.parcels = [];
+    town.listings = [];
+    town.blocked = [digestOf(fileIdOf(TWO).cid)];
     const second = await town.start({ owner: ALICE, maxBytes: 0 }, { bucket });
     for (const passed of [0, GRACE_MS, GRACE_MS]) {
       town.now += passed;
@@ -243,7 +247,8 @@ describe("A host", () => {
     expect(await put(town.build(3, []), at(3))).to.equal("BLOCKED");
     await refresh();
     town.now += 60_000;
-    [town.blocked, town.parcels[0]] = [[toBeHex(101, 32)], { ...town.parcels[0]!, scene: undefined, isBlocked: true }];
+    town.blocked = [toBeHex(101, 32)];
+    town.parcels[0] = { ...town.parcels[0]!, scene: undefined, isBlocked: true };
     await refresh();
     expect([...holds(ONE, TWO), await put(town.build(1, [THREE]), at(1))]).to.deep.equal([false, true, "BLOCKED"]);
     expect((await grid()).map(({ name, scene, isBlocked }) => [name, scene !== undefined, isBlocked])).to.deep.equal([

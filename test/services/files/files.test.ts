@@ -34,7 +34,9 @@ describe("The files of games, through a site", () => {
     (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
 
   beforeEach(() => {
-    [uris, directory, versions] = [new Map(), temporaryFolder("files-"), []];
+    uris = new Map();
+    directory = temporaryFolder("files-");
+    versions = [];
     return start();
   });
   afterEach(stop);

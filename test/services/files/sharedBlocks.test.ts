@@ -5,7 +5,12 @@ describe("SharedBlocks", () => {
   it("reads a block once for concurrent downloads, and forgets it when the last one stops", async () => {
     const block = Buffer.alloc(200_000);
     const reads = [] as string[];
-    const blocks = new SharedBlocks({ block: async (cid) => (reads.push(cid), block) });
+    const blocks = new SharedBlocks({
+      block: async (cid) => {
+        reads.push(cid);
+        return block;
+      },
+    });
     const leaves = ["a", "b"].map((cid) => ({ cid, size: block.length }));
     const start = async () => {
       const download = blocks.read(leaves, 0, Infinity);

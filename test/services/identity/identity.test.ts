@@ -115,7 +115,9 @@ describe("The service identity, judged by openid-client", () => {
     const settings = { origin, google: google.settings, apple: apple.settings };
     [, service] = await startSite({ sqlite: join(folder, "identity.sqlite") }, settings, port);
   });
-  afterEach(() => (aheadMs = 0));
+  afterEach(() => {
+    aheadMs = 0;
+  });
   after(async () => {
     for (const stop of stops) await stop();
   });

@@ -16,7 +16,10 @@ describe("An attestation whose reading has failed", () => {
     const home = {
       config: { external: { EAS: { address: "" } } },
       reader: { finalized: async () => undefined },
-      views: () => (_name: string, uid: string) => (asked.push(uid), Promise.reject(new Error("no answer"))),
+      views: () => (_name: string, uid: string) => {
+        asked.push(uid);
+        return Promise.reject(new Error("no answer"));
+      },
     } as unknown as ChainSource;
     /** Indexes attestations at a second, and reads once. */
     const step = async (now: number, uids: readonly string[]): Promise<void> => {

@@ -50,7 +50,10 @@ describe("The index's stream", () => {
       await first(200);
       expect((await get("/seen", "10.0.0.1")).status).to.equal(429);
       let hasAll = false;
-      const rest = first(201).then(() => (hasAll = true));
+      const rest = first(201).then(() => {
+        hasAll = true;
+        return hasAll;
+      });
       // Each of these is served in a later round, after the first listener's turn.
       for (const client of ["10.0.0.2", "10.0.0.3"]) await (await listen(client))(200);
       expect(hasAll).to.equal(false);

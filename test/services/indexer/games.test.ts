@@ -52,7 +52,9 @@ describe("The indexer's games", () => {
   let store: IndexerStore;
   let count = 0;
 
-  beforeEach(async () => (store = await IndexerStore.open({ sqlite: ":memory:" }, "test", () => undefined)));
+  beforeEach(async () => {
+    store = await IndexerStore.open({ sqlite: ":memory:" }, "test", () => undefined);
+  });
   afterEach(() => store.close());
 
   async function together(...steps: Step[]): Promise<void> {
@@ -100,10 +102,10 @@ describe("The indexer's games", () => {
   }
 
   it("are no longer active versions once they are retired, or stay with a former developer", async () => {
-    const activeAfter = async (...steps: Step[]) => (
-      await together(...steps),
-      (await describeVersions(store, [1]))[0]?.active
-    );
+    const activeAfter = async (...steps: Step[]) => {
+      await together(...steps);
+      return (await describeVersions(store, [1]))[0]?.active;
+    };
     expect(await describeVersions(store, [1])).to.deep.equal([{ all: [], active: [] }]);
     await together(...[1, 2, 3].map((id) => register(id, "ada", 1)));
     expect(await activeAfter(event("GameRetired", { gameId: 3 }))).to.deep.equal([1, 2]);

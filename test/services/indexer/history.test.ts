@@ -60,7 +60,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     let store: IndexerStore;
     let databases = 0;
 
-    before(async () => (server = kind === "SQLite" ? undefined : await startPostgres()));
+    before(async () => {
+      server = kind === "SQLite" ? undefined : await startPostgres();
+    });
     after(() => server?.stop());
     afterEach(() => store.close());
     beforeEach(async () => {

@@ -49,7 +49,8 @@ describe("The index of the world", () => {
 
   before(async () => {
     deployment = await deployHome();
-    [world, files] = [deployment.world!, deployment.files!];
+    world = deployment.world!;
+    files = deployment.files!;
     [ada, bob] = (await ethers.getSigners()).slice(-2) as [HardhatEthersSigner, HardhatEthersSigner];
     arbiter = await ethers.getSigner(deployment.parameters.multisig);
     const { cos, ecosystemVault } = deployment.token!;

@@ -52,7 +52,9 @@ describe("The keeper of polls", () => {
   const closables: Closable[] = [];
 
   beforeEach(async () => {
-    [scene, meanwhile, ownCalls] = [await startSavingsScene(), undefined, []];
+    scene = await startSavingsScene();
+    meanwhile = undefined;
+    ownCalls = [];
     polls = scene.home.polls as Polls;
     await setBalance(payee, ONE);
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
@@ -65,11 +67,14 @@ describe("The keeper of polls", () => {
     const config = { ...(site.keeper as KeeperConfig), sqlite: join(temporaryFolder("keeper-"), "store.sqlite") };
     const log = createLog({ operator: "keeper", level: "error" }, process.stdout);
     const deps = await openKeeper(config, log, systemClock, closables);
-    const submit: typeof deps.txManager.submit = async (...args) => (
-      await meanwhile?.(),
-      deps.txManager.submit(...args)
-    );
-    const request: typeof deps.request = (method, ...rest) => (ownCalls.push(method), deps.request(method, ...rest));
+    const submit: typeof deps.txManager.submit = async (...args) => {
+      await meanwhile?.();
+      return deps.txManager.submit(...args);
+    };
+    const request: typeof deps.request = (method, ...rest) => {
+      ownCalls.push(method);
+      return deps.request(method, ...rest);
+    };
     const clock = { ...systemClock, monotonic: () => 0 };
     api = createHttpApi([], log);
     addBallotRoutes(

@@ -42,10 +42,14 @@ describe("The keeper", () => {
     for (const each of closables.splice(0)) await each.close();
   };
   let signer: RemoteSigner;
-  before(async () => (signer = await startRemoteSigner(KEY)));
+  before(async () => {
+    signer = await startRemoteSigner(KEY);
+  });
   after(() => signer.stop());
   beforeEach(async () => {
-    [scene, asked, meanwhile] = [await startSavingsScene(), [], undefined];
+    scene = await startSavingsScene();
+    asked = [];
+    meanwhile = undefined;
     await setBalance(KEY.address, ONE);
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
@@ -71,12 +75,18 @@ describe("The keeper", () => {
     const submit = deps.txManager.submit.bind(deps.txManager);
     return new Keeper({
       ...(await savingsDeps(deps, `${config.contracts.SavingsModule?.address}`)),
-      request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
+      request: (method, ...rest) => {
+        asked.push(method);
+        return deps.request(method, ...rest);
+      },
       txManager: {
         address: KEY.address,
         recover: async () => signal,
         prices: () => deps.txManager.prices(signal),
-        submit: async (call) => (await meanwhile?.(), submit(call, signal)),
+        submit: async (call) => {
+          await meanwhile?.();
+          return submit(call, signal);
+        },
       },
     });
   }

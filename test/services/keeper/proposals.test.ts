@@ -16,7 +16,10 @@ describe("The keeper of proposals", () => {
       request: async (method: string) => (method === "eth_call" ? PROPOSAL_STATES.indexOf("succeeded") : 100_000),
       txManager: {
         prices: async () => ({ gas: 0n }),
-        submit: async ({ key }: { key: string }) => (keys.push(key), { succeeded: true }),
+        submit: async ({ key }: { key: string }) => {
+          keys.push(key);
+          return { succeeded: true };
+        },
       },
     } as unknown as ProposalDeps);
     for (now of [0, 599_999, 600_000]) await keeper.round(new AbortController().signal);

@@ -19,9 +19,14 @@ const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: Ch
 
 describe("Friends and chat", () => {
   const opened: { close(): unknown }[] = [];
-  const keep = <Part extends { close(): unknown }>(part: Part): Part => (opened.unshift(part), part);
+  const keep = <Part extends { close(): unknown }>(part: Part): Part => {
+    opened.unshift(part);
+    return part;
+  };
   let relay: Awaited<ReturnType<typeof startChatRelay>>;
-  beforeEach(async () => (relay = keep(await startChatRelay(temporaryFolder("chat-")))));
+  beforeEach(async () => {
+    relay = keep(await startChatRelay(temporaryFolder("chat-")));
+  });
   afterEach(async () => {
     for (const part of opened.splice(0)) await part.close();
   });

@@ -14,8 +14,10 @@ import vector from "../../vectors/rustNostr.json";
 
 describe("The relay", () => {
   let relay: NostrRelay;
-  const start = (settings: Partial<RelaySettings> = {}) =>
-    (relay = new NostrRelay({ ...nostrSettings.parse({}), requiresToken: false, ...settings }, { monotonic: () => 0 }));
+  const start = (settings: Partial<RelaySettings> = {}) => {
+    relay = new NostrRelay({ ...nostrSettings.parse({}), requiresToken: false, ...settings }, { monotonic: () => 0 });
+    return relay;
+  };
   beforeEach(() => start());
 
   function connect(ip = "one", token?: string) {
@@ -25,8 +27,18 @@ describe("The relay", () => {
     const got: unknown[][] = [];
     const state = { isDropped: false };
     const send = (text: string) => void got.push(JSON.parse(text) as unknown[]);
-    const connection = relay.accept({ source, names, send, drop: () => (state.isDropped = true) });
-    const ask = (...frame: unknown[]) => (connection.receive(JSON.stringify(frame)), got.at(-1) as unknown[]);
+    const connection = relay.accept({
+      source,
+      names,
+      send,
+      drop: () => {
+        state.isDropped = true;
+      },
+    });
+    const ask = (...frame: unknown[]) => {
+      connection.receive(JSON.stringify(frame));
+      return got.at(-1) as unknown[];
+    };
     const sign = (kind: number, tags: object) =>
       finalizeEvent({ kind, tags: Object.entries(tags), content: "", created_at: 1 }, secret);
     const proof = (tags = {}) =>

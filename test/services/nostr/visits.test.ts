@@ -29,7 +29,10 @@ const codeOf = (failing: Promise<unknown>) => failing.then(String, ({ code }: { 
 
 describe("A visit of the world", () => {
   const started: { close(): unknown }[] = [];
-  const keep = <Part extends { close(): unknown }>(part: Part): Part => (started.unshift(part), part);
+  const keep = <Part extends { close(): unknown }>(part: Part): Part => {
+    started.unshift(part);
+    return part;
+  };
   let origin = "";
   let keyServer = "";
 
@@ -129,7 +132,8 @@ describe("A visit of the world", () => {
     const [ann, bob] = await pair();
     let copied = "";
     await ann.visit.vouch(holder.address, async ({ domain, types, message }) => {
-      return (copied = await holder.signTypedData(domain, types, message));
+      copied = await holder.signTypedData(domain, types, message);
+      return copied;
     });
     const key = await ann.visit.keyOf({ item: "7", keyServer }, file);
     expect(await unlockFile(file, key)).to.deep.equal(CONTENT);

@@ -25,7 +25,10 @@ describe("The lookup of wearables", () => {
     const requests = 100;
     let arrived = 0;
     let lookups = 0;
-    app.addHook("preHandler", (_request, _reply, done) => (arrived++, done()));
+    app.addHook("preHandler", (_request, _reply, done) => {
+      arrived++;
+      done();
+    });
     const holds = async (): Promise<boolean> => {
       lookups++;
       await until("all requests have arrived", () => arrived >= requests);

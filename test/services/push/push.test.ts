@@ -96,7 +96,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await server?.stop();
     });
     beforeEach(async () => {
-      [store, elapsedMs] = [await PushStore.open(engine, generateVAPIDKeys()), 0];
+      store = await PushStore.open(engine, generateVAPIDKeys());
+      elapsedMs = 0;
       await store.sweep(2 * NOW);
     });
 
@@ -328,7 +329,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         return notified.splice(0).map(({ owner, message, seconds }) => `${owner} ${message.id} ${seconds}`);
       }
 
-      before(async () => (rules = await rulesOfCode(SAMPLE_RULES.TicTacToe)));
+      before(async () => {
+        rules = await rulesOfCode(SAMPLE_RULES.TicTacToe);
+      });
       beforeEach(async () => {
         notified = [];
         const api = { session: async () => (current instanceof Error ? Promise.reject(current) : current) };

@@ -64,7 +64,11 @@ describe("Requests to claim a withdrawal", () => {
     const seen = { reads: 0 };
     const rpc = new RpcBudget("sponsor", TOTAL_CALLS_PER_SECOND, clock);
     const forVisitor = (caller: Caller) => ({
-      view: async () => (rpc.spend(caller), seen.reads++, [ZeroAddress, isClaimed]),
+      view: async () => {
+        rpc.spend(caller);
+        seen.reads++;
+        return [ZeroAddress, isClaimed];
+      },
     });
     const exits = new Exits({
       db,

@@ -18,7 +18,10 @@ describe("The sponsor's forced transactions", () => {
     await db.insertInto("sponsor_forces").values(row).execute();
     let now = 0;
     let spent = 0n;
-    const send = async (key: string) => (keys.push(key), { outcome: { succeeded: true } });
+    const send = async (key: string) => {
+      keys.push(key);
+      return { outcome: { succeeded: true } };
+    };
     const forces = new Forces({
       db,
       clock: { now: () => now },
@@ -28,7 +31,10 @@ describe("The sponsor's forced transactions", () => {
       budget: {
         spent: async () => 0n,
         covers: async () => spent === 0n,
-        spend: async (...[, , wei]: [0, 0, bigint]) => (spent += wei),
+        spend: async (...[, , wei]: [0, 0, bigint]) => {
+          spent += wei;
+          return spent;
+        },
       },
     } as unknown as SponsorDeps);
     for (now of [0, 59_999, 60_000]) await forces.step(new AbortController().signal);
@@ -44,7 +50,14 @@ describe("The sponsor's forced transactions", () => {
       const db = await openTables(openSqlite(":memory:"));
       const times = [] as number[];
       let now = 0;
-      const clock = { now: () => now, monotonic: () => now, sleep: async (ms: number) => (now += ms) };
+      const clock = {
+        now: () => now,
+        monotonic: () => now,
+        sleep: async (ms: number) => {
+          now += ms;
+          return now;
+        },
+      };
       const config = { ...sponsorSettings.parse({}), stake: GWEI };
       const submit = async () => {
         const answer = answers[times.push(now) - 1];
@@ -86,7 +99,14 @@ describe("The budget for forced moves", () => {
       budget: new Budget(db, config, clock),
       sequencer: { submit: async () => [] },
       runner: { between: async () => ({ result: { value: seen.value, client: seen.client } }) },
-      account: { view: async () => (seen.reads++, 0n), costOf: async () => GWEI, spare: async () => GWEI },
+      account: {
+        view: async () => {
+          seen.reads++;
+          return 0n;
+        },
+        costOf: async () => GWEI,
+        spare: async () => GWEI,
+      },
     } as unknown as SponsorDeps);
     /** Requests 30 moves at tables with the given wager, and returns how many were accepted. */
     const accepted = async (value: bigint, seat?: string): Promise<number> => {

@@ -113,7 +113,8 @@ describe("The sponsor's guests", () => {
       remote.isDown = true;
       const queued = [own, client(), client()].map((each) => outcomeOf(onboarding.open(ada, each)));
       expect([await Promise.all(queued), remote.requests]).to.deep.equal([["BUSY", "BUSY", "BUSY"], 1]);
-      [remote.isDown, now] = [false, now + 3_000];
+      remote.isDown = false;
+      now = now + 3_000;
       await onboarding.open(ada, own).finally(remote.stop);
       expect(await amountsOf(scene, ada)).to.deep.equal([1n]);
     }));

@@ -56,7 +56,10 @@ describe("The sponsor's quests on PostgreSQL", () => {
       return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
     };
     const forVisitor = ({ id }: { readonly id: string }) => ({
-      view: (...call: Parameters<typeof view>) => (world.readers.push(id), view(...call)),
+      view: (...call: Parameters<typeof view>) => {
+        world.readers.push(id);
+        return view(...call);
+      },
     });
     const session = async (leaf: number) => ({
       phase: "running",
@@ -75,7 +78,11 @@ describe("The sponsor's quests on PostgreSQL", () => {
     const node = { batch: 0, leafReads: 0 };
     /** Runs a read against a replica without finished tables, and answers a search for those with `world.ended`. */
     const between = async (read: (follower: object) => unknown) => {
-      const ledger = { committedLeaf: () => void (node.leafReads += 1) };
+      const ledger = {
+        committedLeaf: () => {
+          node.leafReads += 1;
+        },
+      };
       const result = read({
         replica: { ledger, at: { hash: `${node.batch}` }, final: { batch: { number: world.final } } },
       });
@@ -213,9 +220,11 @@ describe("The sponsor's quests on PostgreSQL", () => {
   it("keep a game of the 89th day until it is final", async () => {
     const { world, win, step, claims } = scene();
     await win(1);
-    [world.now, world.final] = [world.now + 89 * DAY_MS, 0n];
+    world.now = world.now + 89 * DAY_MS;
+    world.final = 0n;
     await step();
-    [world.now, world.final] = [world.now + 7 * DAY_MS, 1n];
+    world.now = world.now + 7 * DAY_MS;
+    world.final = 1n;
     await step();
     expect(claims()).to.deep.equal([1]);
   });

@@ -102,7 +102,10 @@ describe("The sponsor", () => {
 
   /** A guest that several tests share, because the day's gifts are limited. */
   let shared: ReturnType<typeof guest> | undefined;
-  const sharedGuest = () => (shared ??= guest());
+  const sharedGuest = () => {
+    shared ??= guest();
+    return shared;
+  };
 
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
     const amount = parseEther(coins);
@@ -145,7 +148,9 @@ describe("The sponsor", () => {
     });
     await start();
   });
-  afterEach(() => (isDown = false));
+  afterEach(() => {
+    isDown = false;
+  });
   after(async () => {
     await sponsor?.stop();
     await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop(), signer?.stop()]);

@@ -15,7 +15,9 @@ describe("The sponsor's account", () => {
   const { signal } = new AbortController();
   let endpoint: InProcessEndpoint;
   let store: Store;
-  before(async () => ([endpoint, store] = [await startInProcessEndpoint(), await Store.open({ sqlite: ":memory:" })]));
+  before(async () => {
+    [endpoint, store] = [await startInProcessEndpoint(), await Store.open({ sqlite: ":memory:" })];
+  });
   after(() => Promise.all([endpoint.stop(), store.close()]));
 
   it("repeats a call after each reorg that drops it, pays once, and rests when it is final", async () => {

@@ -71,7 +71,9 @@ describe("A site's backup", () => {
   const stopAll = async (): Promise<void> => {
     for (const stop of stops.splice(0)) await stop();
   };
-  before(async () => ([fixture, endpoint] = [await running(), await startInProcessEndpoint()]));
+  before(async () => {
+    [fixture, endpoint] = [await running(), await startInProcessEndpoint()];
+  });
   after(() => endpoint.stop());
   afterEach(stopAll);
 

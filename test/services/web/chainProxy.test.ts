@@ -26,7 +26,10 @@ describe("The pages' proxy of a chain", () => {
   };
 
   beforeEach(async () => {
-    [now, asked, node, web] = [0, 0, fastify(), fastify()];
+    now = 0;
+    asked = 0;
+    node = fastify();
+    web = fastify();
     node.post<{ Body: Call | Call[] }>("/", async ({ body }) =>
       Array.isArray(body) ? body.map(response).reverse() : response(body),
     );

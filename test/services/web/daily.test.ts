@@ -185,7 +185,9 @@ describe("The replay of runs [DAILY-3]", () => {
   const replay = (address: string, setup = PUTT, log = SHORT_RUN) =>
     replayer.scoreOf({ id: address, owner: address, address }, setup, log);
 
-  before(() => void (replayer = new Replayer()));
+  before(() => {
+    replayer = new Replayer();
+  });
   after(() => replayer.close());
 
   it("ends rules that loop forever, and a game that never ends", async () => {

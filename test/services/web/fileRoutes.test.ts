@@ -14,7 +14,9 @@ describe("A download through the site", () => {
     );
     const app = fastify({ forceCloseConnections: true });
     let compressed = 0;
-    app.addHook("onSend", async (_request, reply) => void (compressed += Number(reply.hasHeader("content-encoding"))));
+    app.addHook("onSend", async (_request, reply) => {
+      compressed += Number(reply.hasHeader("content-encoding"));
+    });
     try {
       await addFileRoutes(app, { appDirectory: "", files: service.url });
       const origin = await app.listen({ host: "127.0.0.1", port: 0 });
@@ -58,7 +60,11 @@ describe("An upload through the site", () => {
         .end("GET /file-server HTTP/1.1\r\nhost: files\r\nx-forwarded-for: 203.0.113.7\r\n\r\n");
       const [socket] = (await once(service, "connection")) as [Socket];
       let received = "";
-      socket.on("data", (chunk) => (received += chunk)).once("data", () => socket.end());
+      socket
+        .on("data", (chunk) => {
+          received += chunk;
+        })
+        .once("data", () => socket.end());
       await once(socket, "close");
       expect(received.match(/x-forwarded-for: .*/g)).to.deep.equal(["x-forwarded-for: 127.0.0.1"]);
     } finally {

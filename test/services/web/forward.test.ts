@@ -155,7 +155,10 @@ describe("A forwarded answer", () => {
 
   it("is of no path outside its prefix, such as a service's metrics [WEB-2]", async () => {
     const asked: string[] = [];
-    listener = ({ url = "" }, reply) => (asked.push(url), reply.writeHead(200, JSON_TYPE).end("[]"));
+    listener = ({ url = "" }, reply) => {
+      asked.push(url);
+      reply.writeHead(200, JSON_TYPE).end("[]");
+    };
     for (const way of ["../", "%2e%2e/", ".%2E/", "..\\", "a\\..\\..\\", "/127.0.0.1/"]) {
       await once(get(origin, { path: `/api/${way}metrics` }), "response");
     }

@@ -40,7 +40,10 @@ const withSites = (test: (start: Start, scene: Scene) => Promise<void>) => () =>
     const store = { sqlite: join(temporaryFolder("invitations-"), "store.sqlite") };
     const sites = Array<PlaySite>();
     const start: Start = (settings) =>
-      startPlaySite(scene, { store, ...settings }).then((site) => (sites.push(site), site));
+      startPlaySite(scene, { store, ...settings }).then((site) => {
+        sites.push(site);
+        return site;
+      });
     await test(start, scene).finally(() => Promise.all(sites.map(({ close }) => close())));
   });
 
@@ -68,7 +71,10 @@ describe("An invitation", () => {
         });
       expect(await codeOf(seek(eve))).to.equal("FORGED");
       let waiting: Promise<unknown> | undefined;
-      await new Promise<void>((resolve) => (waiting = seek(bob, resolve)));
+      await new Promise<void>((resolve) => {
+        waiting = seek(bob, resolve);
+        return waiting;
+      });
       for (const { account } of [ada, bob]) expect(await api.sessionsOf(account.index)).to.deep.equal([]);
       const { session: own } = await bob.account.openSession(bob.balance, {
         ...FREE,
@@ -159,10 +165,10 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     const create = async (host: string, address = host, seats = 2) =>
       (await store!.create({ id: `${++clock.time}`, host, language: "en", address }, { ...FREE, seats })).id;
     const rows = () => engine!.db.selectFrom("invitations").selectAll().orderBy("expires_at").execute();
-    const act = (type: "join" | "leave", id: string, player: string) => (
-      clock.time++,
-      store!.apply({ type, id }, player)
-    );
+    const act = (type: "join" | "leave", id: string, player: string) => {
+      clock.time++;
+      return store!.apply({ type, id }, player);
+    };
 
     before(async () => {
       postgres = kind === "SQLite" ? undefined : await startPostgres();
@@ -170,7 +176,10 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       engine = openEngine<InvitationTables>(at, () => undefined);
       store = new InvitationStore(engine, clock, () => undefined, { host: 12, address: 15, total: 20 });
     });
-    afterEach(() => ((clock.time += 1_000 * INVITATION_SECONDS), store!.sweep()));
+    afterEach(() => {
+      clock.time += 1_000 * INVITATION_SECONDS;
+      return store!.sweep();
+    });
     after(() => engine?.close().finally(() => postgres?.stop()));
 
     it("last a day [INVITE-3]", async () => {

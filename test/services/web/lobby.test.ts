@@ -37,7 +37,9 @@ describe("The lobby", () => {
   let lobby: Lobby;
 
   beforeEach(() => {
-    [now, told, sessions] = [0, new Map(), new Map()];
+    now = 0;
+    told = new Map();
+    sessions = new Map();
     const session = async (index: number) => sessions.get(index) as L2Session | undefined;
     lobby = new Lobby({
       clock: { monotonic: () => now },
@@ -345,7 +347,9 @@ describe("The lobby's socket", () => {
           player.account.joinSession = async (table, ...rest) => {
             await opener.account.leaveSession(table, opener.balance);
             hasTried = true;
-            return join(table, ...rest).finally(() => (skippedMs = SIT_MS));
+            return join(table, ...rest).finally(() => {
+              skippedMs = SIT_MS;
+            });
           };
           const onStage = (stage: string): void => {
             isRequeued ||= hasTried && stage === "waiting";

@@ -61,7 +61,9 @@ export class ReplicatedPostgres {
       const upstream = database.servers.at(-1);
       const follow = upstream ? ["-c", `primary_conninfo=host=127.0.0.1 port=${upstream.port} user=admin`] : [];
       const child = spawn(join(programs, "postgres"), ["-D", `${at}`, "-p", `${port}`, ...follow], options);
-      child.stderr.on("data", (data: Buffer) => (database.output = `${database.output}${data}`.slice(-4_000)));
+      child.stderr.on("data", (data: Buffer) => {
+        database.output = `${database.output}${data}`.slice(-4_000);
+      });
       endWithParent(child);
       database.servers.push({ port, process: child, exited: once(child, "exit") });
     }

@@ -206,7 +206,9 @@ export class ChallengerRig {
       freezes: true,
       emit,
     });
-    return new ChallengerRig(reader, store, node, challenger, txManager, (next) => (listener = next));
+    return new ChallengerRig(reader, store, node, challenger, txManager, (next) => {
+      listener = next;
+    });
   }
 
   /** One poll of each part, and the block after it. */

@@ -26,8 +26,12 @@ export function describeOnBothLogs(title: string, suite: () => void): void {
   describe(`${title} (log in PostgreSQL)`, () => {
     const database = withLogDatabase();
     const inFiles = testLogs.of;
-    before(() => void (testLogs.of = (directory) => new PostgresLogStore(database.url, directory, UNHURRIED)));
-    after(() => void (testLogs.of = inFiles));
+    before(() => {
+      testLogs.of = (directory) => new PostgresLogStore(database.url, directory, UNHURRIED);
+    });
+    after(() => {
+      testLogs.of = inFiles;
+    });
     suite();
   });
 }

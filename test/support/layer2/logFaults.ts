@@ -15,7 +15,9 @@ export function stallLog(sequencer: Sequencer, hasBegun: () => boolean): { waiti
   const log = logOf(sequencer);
   const durable = log.durable.bind(log);
   const stall = { waiting: 0, resume: (): void => undefined };
-  const resumed = new Promise<void>((resolve) => (stall.resume = resolve));
+  const resumed = new Promise<void>((resolve) => {
+    stall.resume = resolve;
+  });
   log.durable = () => {
     if (!hasBegun()) return durable();
     stall.waiting += 1;

@@ -23,7 +23,9 @@ export class PausableClock implements Clock {
   }
 
   pause(): this {
-    this.paused = new Promise((resolve) => (this.resume = resolve));
+    this.paused = new Promise((resolve) => {
+      this.resume = resolve;
+    });
     return this;
   }
 }

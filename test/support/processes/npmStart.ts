@@ -27,7 +27,10 @@ export function npmStart(args: readonly string[]): NpmStart {
   const lines: string[] = [];
   createInterface(child.stdout).on("line", (line) => lines.push(line));
   let hasExited = false;
-  const exited = once(child, "close").then(() => (hasExited = true));
+  const exited = once(child, "close").then(() => {
+    hasExited = true;
+    return hasExited;
+  });
   return {
     pid: child.pid as number,
     async waitForLine(pattern) {

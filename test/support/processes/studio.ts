@@ -53,7 +53,10 @@ export function startCommand(folder: string, ...args: readonly string[]): Runnin
 let studio: Promise<Studio> | undefined;
 
 /** Packs the SDK as `npm run pack:sdk` does, and installs it. The tests of one process share the result. */
-export const openStudio = (): Promise<Studio> => (studio ??= createStudio());
+export const openStudio = (): Promise<Studio> => {
+  studio ??= createStudio();
+  return studio;
+};
 
 async function createStudio(): Promise<Studio> {
   const folder = temporaryFolder("studio-");

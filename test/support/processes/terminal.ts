@@ -16,7 +16,9 @@ export class Terminal {
     const options = { cwd: folder, env: plainEnvironment(), detached: true } as const;
     this.shell = spawn("sh", ["-ec", script], { ...options, stdio: ["ignore", "pipe", "pipe"] });
     for (const stream of [this.shell.stdout, this.shell.stderr]) {
-      stream.on("data", (data: Buffer) => (this.output += data.toString()));
+      stream.on("data", (data: Buffer) => {
+        this.output += data.toString();
+      });
     }
     this.ended = once(this.shell, "close");
   }

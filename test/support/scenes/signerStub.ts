@@ -93,7 +93,9 @@ export async function startRemoteSigner(wallet: BaseWallet): Promise<RemoteSigne
     isDown: false,
     hold() {
       let release = (): void => undefined;
-      held = new Promise((resolve) => (release = resolve));
+      held = new Promise((resolve) => {
+        release = resolve;
+      });
       return release;
     },
   };

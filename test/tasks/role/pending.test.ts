@@ -21,7 +21,8 @@ describe("role:pending", () => {
 
   const forget = () => rm(`${fixture.file}.scheduled`, { force: true });
   beforeEach(async () => {
-    [fixture, oldestKept] = [await afresh(running), 0];
+    fixture = await afresh(running);
+    oldestKept = 0;
     await forget();
   });
 
@@ -34,7 +35,8 @@ describe("role:pending", () => {
 
   /** Returns the fees that the listed calls would set. */
   async function fees(all = false): Promise<readonly number[]> {
-    [lines, oldestRead] = [[], Infinity];
+    lines = [];
+    oldestRead = Infinity;
     const provider = intercepting(ethers.provider, async (method, [filter]) => {
       if (method !== "eth_getLogs") return undefined;
       oldestRead = Math.min(oldestRead, Number((filter as { fromBlock: string }).fromBlock));

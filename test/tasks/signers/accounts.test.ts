@@ -24,7 +24,8 @@ describe("accounts of tasks", () => {
     let password: string;
     before(async () => {
       folder = temporaryFolder("accounts-");
-      [keystore, password] = [join(folder, "keystore.json"), join(folder, "password")];
+      keystore = join(folder, "keystore.json");
+      password = join(folder, "password");
       await writeKeystore(keystore, wallet.privateKey, "secret", { light: true });
       await writeFile(password, "secret\n", { mode: 0o600 });
     });
@@ -54,7 +55,9 @@ describe("accounts of tasks", () => {
 
   describe("behind a wallet's endpoint", () => {
     let endpoint: InProcessEndpoint;
-    before(async () => (endpoint = await startInProcessEndpoint()));
+    before(async () => {
+      endpoint = await startInProcessEndpoint();
+    });
     after(() => endpoint.stop());
 
     it("are the wallet's, which signs and sends", async () => {

@@ -57,7 +57,8 @@ describe("the two sequencers of a chaos run", () => {
     expect((await pair.leaseHolder()).name).to.equal("b");
     roles.b = undefined;
     expect((await pair.leaseHolder()).name).to.equal("b");
-    [roles.a, roles.b] = [{ ...successor, role: "recovering" }, LEADER];
+    roles.a = { ...successor, role: "recovering" };
+    roles.b = LEADER;
     expect((await pair.leaseHolder()).name).to.equal("a");
   });
 

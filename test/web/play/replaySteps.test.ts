@@ -15,7 +15,9 @@ import { stepsOf } from "../../../web/src/features/play/replay/steps";
 async function stopsOf(name: keyof typeof SAMPLE_RULES, path: string, seats: number, moves: number) {
   const rules = await rulesOfCode(SAMPLE_RULES[name], SAMPLE_CALL_GAS[name]);
   let positions: readonly Position[] = [];
-  const table = (await LocalTable.start(rules, Array(seats).fill(0n), (next) => (positions = next)))!;
+  const table = (await LocalTable.start(rules, Array(seats).fill(0n), (next) => {
+    positions = next;
+  }))!;
   for (let seat = 0; table.history.length <= moves && !positions[0]?.shares; seat = (seat + 1) % seats) {
     const move = await botMove(positions[seat]!, { path, rules, level: "medium", random: () => 0.5 });
     if (move !== undefined) await table.play(seat, move);

@@ -11,7 +11,9 @@ import { StaticFileServer } from "../../support/world/staticFileServer";
 describe("Land", () => {
   let host: StaticFileServer;
   let land: Land;
-  beforeEach(async () => (host = await StaticFileServer.start()));
+  beforeEach(async () => {
+    host = await StaticFileServer.start();
+  });
   afterEach(() => {
     land?.close();
     host.stop();

@@ -69,7 +69,10 @@ class Attacker {
 
   /** Sends a request on a new connection, and closes it when the response begins. */
   once(request: string): void {
-    const socket = this.open().once("data", (bytes: Buffer) => (this.isResponse(bytes), socket.destroy()));
+    const socket = this.open().once("data", (bytes: Buffer) => {
+      this.isResponse(bytes);
+      socket.destroy();
+    });
     socket.write(request);
   }
 
@@ -199,7 +202,10 @@ export const ATTACKS = {
       const params = [`0x${`${calls++}`.padStart(40, "0")}`, "latest"];
       return attacker.request("/rpc", {}, JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_getBalance", params }));
     };
-    gradually(100, () => (attacker.flood(() => viaIndexer), attacker.flood(uncached)));
+    gradually(100, () => {
+      attacker.flood(() => viaIndexer);
+      attacker.flood(uncached);
+    });
   },
   /** 1,000 connections that flood the seat lane, each with another seat token. */
   seatFlood: (attacker) =>

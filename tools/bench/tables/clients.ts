@@ -50,7 +50,9 @@ export function clientOf(
       traffic.frames += 1;
       send(data);
     };
-    return socket.on("message", () => (traffic.frames += 1));
+    return socket.on("message", () => {
+      traffic.frames += 1;
+    });
   };
   const tokenStore = { get: async () => token, put: async () => undefined };
   return { origin: site.url, fetcher, connect, tokenStore };

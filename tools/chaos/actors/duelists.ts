@@ -127,7 +127,8 @@ export class Duelists {
   private async act(pair: Pair, opens: boolean): Promise<boolean> {
     const { api, players } = pair;
     const [index] = await api.sessionsOf(players[0].account);
-    const table = (pair.table = index === undefined ? undefined : await api.session(index));
+    const table = index === undefined ? undefined : await api.session(index);
+    pair.table = table;
     const startBy = BigInt(now() + START_SECONDS);
     if (table === undefined) {
       if (opens) await accountOf(pair, 0).openSession(players[0].balance, { ...TERMS, game: this.game, startBy });
@@ -161,7 +162,9 @@ export class Duelists {
     // This is not awaited, so that the player keeps retrying the sequencer in the meantime.
     const send = (what: keyof typeof this.forced, transaction: Uint8Array): void => {
       this.forcer.send(forcing(this.rollup, transaction), signal).then(
-        () => (this.forced[what] += 1),
+        () => {
+          this.forced[what] += 1;
+        },
         () => undefined,
       );
     };

@@ -17,7 +17,9 @@ export type Cues = Readonly<Partial<Record<keyof typeof SOUNDS, number>>>;
 let isMuted = true;
 
 /** Applies the host's mute switch. */
-export const setMuted = (muted: boolean): void => void (isMuted = muted);
+export const setMuted = (muted: boolean): void => {
+  isMuted = muted;
+};
 
 /** Loading ZzFX creates an audio context, which browsers allow only after the player has used this frame. */
 const synthesizer = async () => (isMuted || !navigator.userActivation?.hasBeenActive ? undefined : import("zzfx"));

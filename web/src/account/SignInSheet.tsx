@@ -29,7 +29,14 @@ function SignIn({ done }: { readonly done: () => void }) {
   const step = useSignal<Step>("question");
   // Close the sheet once an account is signed in, even if that happened in another tab.
   useSignalEffect(() => void (remembered.value && done()));
-  if (step.value === "question") return <Question go={(next) => (step.value = next)} />;
+  if (step.value === "question")
+    return (
+      <Question
+        go={(next) => {
+          step.value = next;
+        }}
+      />
+    );
   return step.value === "known words" ? <KnownWords /> : <NewWords />;
 }
 
@@ -122,7 +129,12 @@ export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
           )}
         </p>
         <WordList words={words} />
-        <button class="primary" onClick={() => (isWritten.value = true)}>
+        <button
+          class="primary"
+          onClick={() => {
+            isWritten.value = true;
+          }}
+        >
           {t("I wrote it down")}
         </button>
       </div>
@@ -133,7 +145,13 @@ export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
       <TextField label={t("Word #{first}", { first: first + 1 })} value={one} />
       <TextField label={t("Word #{second}", { second: second + 1 })} value={other} />
       <p>
-        <button type="button" class="plain" onClick={() => (isWritten.value = false)}>
+        <button
+          type="button"
+          class="plain"
+          onClick={() => {
+            isWritten.value = false;
+          }}
+        >
           {t("View the phrase again")}
         </button>
       </p>

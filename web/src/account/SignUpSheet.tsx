@@ -32,7 +32,14 @@ export async function signUp(signal?: AbortSignal): Promise<void> {
   if (signal?.aborted || remembered.value || document.querySelector("dialog[open]")) return;
   let hasAccount = false;
   await showSheet(t("Create your player"), (done) => (
-    <SignUp offer={offer} done={done} toSignIn={() => ((hasAccount = true), done())} />
+    <SignUp
+      offer={offer}
+      done={done}
+      toSignIn={() => {
+        hasAccount = true;
+        done();
+      }}
+    />
   ));
   if (hasAccount) await signIn();
 }
@@ -65,7 +72,13 @@ function SignUp({ offer, done, toSignIn }: SignUpProps) {
   const create = hasPasskeys() ? t("Save with a passkey") : t("Create account");
   const label = isCreated ? t("Save name") : create;
   return (
-    <form class="stack sign-up" onSubmit={(event) => (event.preventDefault(), run(submit))}>
+    <form
+      class="stack sign-up"
+      onSubmit={(event) => {
+        event.preventDefault();
+        run(submit);
+      }}
+    >
       <p key={isCreated}>
         {isCreated
           ? t("Your account is ready.")

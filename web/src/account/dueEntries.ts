@@ -10,7 +10,9 @@ export const dueEntries = (): readonly InboxEntry[] => Object.values(bySource.va
 /** Adds a source's entries to `dueEntries` for as long as the calling component is mounted. */
 export function useDueEntries(source: string, entries: readonly InboxEntry[]): void {
   useEffect(() => {
-    const set = (to: readonly InboxEntry[]): void => void (bySource.value = { ...bySource.peek(), [source]: to });
+    const set = (to: readonly InboxEntry[]): void => {
+      bySource.value = { ...bySource.peek(), [source]: to };
+    };
     set(entries);
     return () => set([]);
   }, [JSON.stringify(entries)]);

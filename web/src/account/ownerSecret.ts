@@ -30,7 +30,10 @@ export function walletSecret(user: ConnectedAccount): OwnerSecret {
  */
 export function keySecret({ site, address }: ConnectedAccount, unlock: () => Promise<string>): OwnerSecret {
   let key: Promise<string> | undefined;
-  const material = () => (key ??= unlock());
+  const material = () => {
+    key ??= unlock();
+    return key;
+  };
   const wallet = keyWallet(site, { address, unlock: material });
   return { material, sign: (data) => signTyped({ address, wallet }, site.home, data) };
 }

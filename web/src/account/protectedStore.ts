@@ -59,7 +59,8 @@ export class ProtectedStore implements KeyStore {
     try {
       await update<CryptoKey>(WRAPPING_KEY, (first) => first ?? made, this.store);
     } catch {
-      return (this.unsavedKey = made);
+      this.unsavedKey = made;
+      return this.unsavedKey;
     }
     return (await get<CryptoKey>(WRAPPING_KEY, this.store)) ?? made;
   }

@@ -62,7 +62,10 @@ export function AccountBar() {
     import("../account/SignInSheet").then(
       // `signIn` rejects only if the user closes the sheet.
       ({ signIn }) => signIn().catch(() => undefined),
-      () => (hasFailed.value = true),
+      () => {
+        hasFailed.value = true;
+        return hasFailed.value;
+      },
     );
   // Browsers do not retry a failed module import, so after a failure the button reloads the page.
   return (

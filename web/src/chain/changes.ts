@@ -78,7 +78,8 @@ function listen(hasMissed: boolean): Promise<boolean> {
     function end(): void {
       clearTimeout(idleTimer);
       removeEventListener("offline", end);
-      own.onclose = own.onmessage = null;
+      own.onmessage = null;
+      own.onclose = own.onmessage;
       own.close();
       isLive.value = false;
       resolve(performance.now() - began > MAX_PAUSE_MS);
@@ -86,7 +87,9 @@ function listen(hasMissed: boolean): Promise<boolean> {
     addEventListener("offline", end);
     own.onclose = end;
     own.onopen = () => {
-      [socket, subscribed, isLive.value] = [own, "", true];
+      socket = own;
+      subscribed = "";
+      isLive.value = true;
       subscribe();
       if (hasMissed) tell();
     };

@@ -130,7 +130,9 @@ export async function transact(user: ConnectedAccount, { label, call, terms, ver
   // Including `chainId` makes the wallet reject the request if it has switched chains in the meantime.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
   let known: ChainEntry = asked;
-  const onSigned: OnSigned = (signed) => (known = journal.put({ ...asked, ...signed, state: "sent", isSeen: true }));
+  const onSigned: OnSigned = (signed) => {
+    known = journal.put({ ...asked, ...signed, state: "sent", isSeen: true });
+  };
   const params = wallet.hasNoWindow
     ? [{ ...request, gasPrice: toQuantity(fee / gas) }, onSigned, user.store]
     : [request];

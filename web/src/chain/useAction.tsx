@@ -20,7 +20,9 @@ export function useAction(): ActionState {
   const problem = useSignal<string | undefined>(undefined);
   const run = async (action: () => Promise<string | void>): Promise<void> => {
     if (isBusy.value) return;
-    [isBusy.value, problem.value, lastDone.value] = [true, undefined, undefined];
+    isBusy.value = true;
+    problem.value = undefined;
+    lastDone.value = undefined;
     running.value++;
     try {
       const text = await action();

@@ -24,7 +24,9 @@ export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<P
     if (page.value !== undefined) return;
     load().then(
       (Page) => loaded.set(load, (page.value = { Page })),
-      () => (page.value = "failed"),
+      () => {
+        page.value = "failed";
+      },
     );
   }, []);
   if (isQuiet && typeof page.value !== "object") return null;

@@ -15,7 +15,9 @@ export const lastDone = signal<{ readonly text: string; readonly path: string; r
 // previous timer could still fire and remove a message that nobody has seen.
 effect(() => {
   if (lastDone.value === undefined) return undefined;
-  const timer = setTimeout(() => (lastDone.value = undefined), SHOWN_MS);
+  const timer = setTimeout(() => {
+    lastDone.value = undefined;
+  }, SHOWN_MS);
   return () => clearTimeout(timer);
 });
 

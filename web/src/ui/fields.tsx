@@ -10,8 +10,10 @@ interface FieldProps<Value = string> {
 /** Returns the attributes that bind an input's value to a signal. */
 const boundTo = (value: Signal<string>) => ({
   value: value.value,
-  onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
-    (value.value = currentTarget.value),
+  onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) => {
+    value.value = currentTarget.value;
+    return value.value;
+  },
 });
 
 export function TextField({ label, value, placeholder }: FieldProps & { readonly placeholder?: string }) {
@@ -57,7 +59,12 @@ export const DayField = ({ label, value }: FieldProps) => (
 export const FileField = ({ label, value }: FieldProps<File | undefined>) => (
   <label>
     {label}
-    <input type="file" onChange={({ currentTarget }) => (value.value = currentTarget.files?.[0])} />
+    <input
+      type="file"
+      onChange={({ currentTarget }) => {
+        value.value = currentTarget.files?.[0];
+      }}
+    />
   </label>
 );
 
@@ -66,7 +73,9 @@ export const CheckField = ({ label, value }: FieldProps<boolean>) => (
     <input
       type="checkbox"
       checked={value.value}
-      onChange={({ currentTarget }) => (value.value = currentTarget.checked)}
+      onChange={({ currentTarget }) => {
+        value.value = currentTarget.checked;
+      }}
     />
     {label}
   </label>
@@ -87,7 +96,13 @@ export function AmountField({ label, value, unit, held, max = held }: AmountProp
     <div class="amount-field">
       <DecimalField label={label} value={value} />
       <small key={amount}>{amount && t("Balance: {amount}", { amount })}</small>
-      <button type="button" disabled={!max} onClick={() => (value.value = exactAmount(max ?? 0n, unit))}>
+      <button
+        type="button"
+        disabled={!max}
+        onClick={() => {
+          value.value = exactAmount(max ?? 0n, unit);
+        }}
+      >
         {t("Max")}
       </button>
     </div>
@@ -102,7 +117,12 @@ export function SelectField({
   return (
     <label>
       {label}
-      <select value={value.value} onChange={({ currentTarget }) => (value.value = currentTarget.value)}>
+      <select
+        value={value.value}
+        onChange={({ currentTarget }) => {
+          value.value = currentTarget.value;
+        }}
+      >
         {options.map(([option, text]) => (
           <option key={option} value={option}>
             {text}

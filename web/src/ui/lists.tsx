@@ -32,7 +32,11 @@ export const NextPage = ({ next }: { readonly next: string | undefined }) =>
 /** Pagination button that goes to the next page of a list, or from the last page back to the first. */
 export const Pager = ({ before, next }: { readonly before: Signal<string>; readonly next: string | undefined }) =>
   next || before.value ? (
-    <button onClick={() => (before.value = next ? `&before=${next}` : "")}>
+    <button
+      onClick={() => {
+        before.value = next ? `&before=${next}` : "";
+      }}
+    >
       {next ? t("Show older") : t("Show latest")}
     </button>
   ) : null;

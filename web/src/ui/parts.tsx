@@ -19,7 +19,9 @@ interface TitleProps {
 
 /** Renders a page's heading, and sets it as the document title. */
 export function Title({ text, id, back }: TitleProps) {
-  useEffect(() => void (document.title = `${text} · COS GameNet`), [text]);
+  useEffect(() => {
+    document.title = `${text} · COS GameNet`;
+  }, [text]);
   return (
     <>
       <div class="title">

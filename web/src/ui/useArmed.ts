@@ -10,7 +10,9 @@ const ARM_MS = 700;
 export function useArmed(ms = ARM_MS): boolean {
   const isArmed = useSignal(false);
   useEffect(() => {
-    const timer = setTimeout(() => (isArmed.value = true), ms);
+    const timer = setTimeout(() => {
+      isArmed.value = true;
+    }, ms);
     return () => clearTimeout(timer);
   }, []);
   return isArmed.value;

@@ -64,7 +64,8 @@ export class NextHeader {
       const view = await this.queue.queue(parent.queue, max + 1, signal);
       const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
       const header = await headerFor(parent, view, max, halt, this.clock.now());
-      [this.last, this.failedAt] = [{ parent, header, readAt: this.clock.monotonic() }, undefined];
+      this.last = { parent, header, readAt: this.clock.monotonic() };
+      this.failedAt = undefined;
       return header;
     } catch (error) {
       this.failedAt = signal.aborted ? undefined : (this.failedAt ?? this.clock.monotonic());

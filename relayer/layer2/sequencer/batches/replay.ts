@@ -105,7 +105,8 @@ export class Replay {
   /** Replays one record of a section. Throws LOG_DIVERGED if a batch gives another result and may not be rebuilt. */
   async take(section: LogSection, at: number, record: LogRecord): Promise<void> {
     const { engine, deps } = this;
-    const rest = (this.rest ??= { section, at, parentTime: this.time, transactions: [] });
+    this.rest ??= { section, at, parentTime: this.time, transactions: [] };
+    const rest = this.rest;
     if (record.kind === "transaction") {
       const prepared = prepare(record.bytes, deps);
       rest.transactions.push(prepared);
@@ -177,7 +178,8 @@ export class Replay {
       return this.diverge();
     }
     this.batches.push({ ...logged, sealed, undos: engine.undos });
-    [this.time, this.rest] = [sealed.header.time, undefined];
+    this.time = sealed.header.time;
+    this.rest = undefined;
   }
 
   private diverge(): void {

@@ -92,7 +92,8 @@ export class Failover {
     const intervalMs = Math.min(2 * this.pollMs, WATCH_MS);
     const read = async (): Promise<void> => {
       this.settled = lastingBatch(await chain.head(signal), await chain.settled(signal));
-      [this.layer1ReadAt, this.hasLayer1Failed] = [clock.monotonic(), false];
+      this.layer1ReadAt = clock.monotonic();
+      this.hasLayer1Failed = false;
       await clock.sleep(intervalMs, signal);
     };
     const onError = (error: unknown, retryInMs: number): void => {

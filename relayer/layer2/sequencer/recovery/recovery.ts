@@ -365,7 +365,9 @@ export class Recovery {
       this.failingMs = clock.monotonic() - failedAt;
       emit({ kind: "failed", part: "sequencer", error, retryInMs });
     };
-    return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal).finally(() => (this.failingMs = 0));
+    return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal).finally(() => {
+      this.failingMs = 0;
+    });
   }
 
   private drop(prepared: Prepared, code: Parameters<typeof rejected>[0]): void {

@@ -177,7 +177,9 @@ export class WriteAheadLog implements SequencerLog {
   private async flush(): Promise<void> {
     const records = this.buffer;
     this.buffer = [];
-    this.flushing = this.write(records).finally(() => (this.flushing = undefined));
+    this.flushing = this.write(records).finally(() => {
+      this.flushing = undefined;
+    });
     return this.flushing;
   }
 

@@ -34,7 +34,9 @@ async function locked() {
 
 describe("StakeGovernor", () => {
   let f: Awaited<ReturnType<typeof locked>>;
-  beforeEach(async () => void (f = await loadFixture(locked)));
+  beforeEach(async () => {
+    f = await loadFixture(locked);
+  });
 
   const setting = (treasury = 1): ProposalCall => callTo(f.delegation, "setTreasury", toBeHex(treasury, 20));
   const stateOf = async ({ id }: { id: string }) => PROPOSAL_STATES[Number(await f.governor.state(id))];

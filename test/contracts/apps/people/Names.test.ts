@@ -57,7 +57,10 @@ describe("Names", () => {
     const { names, alice, bob } = await loaded();
     const commitment = commitmentOf("ada", bob.address);
     const buyer = names.connect(bob);
-    const register = async (at: number) => (await time.setNextBlockTimestamp(at), buyer.register("ada", bob, SECRET));
+    const register = async (at: number) => {
+      await time.setNextBlockTimestamp(at);
+      return buyer.register("ada", bob, SECRET);
+    };
     await expect(buyer.commit(commitment)).to.emit(names, "NameCommitted").withArgs(commitment);
     const first = await time.latest();
     await expect(register(first + 9))

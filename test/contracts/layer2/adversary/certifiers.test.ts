@@ -126,7 +126,9 @@ describe("certifiers of a rollup", () => {
     const certificate = { batchHash: layer2.latest.hash, number: 2n, epoch: 1n };
     for (const key of keys) await store.rollup.sign(target, certificate, key);
     let onSubmit = (): void => undefined;
-    const submitted = new Promise<void>((resolve) => (onSubmit = resolve));
+    const submitted = new Promise<void>((resolve) => {
+      onSubmit = resolve;
+    });
     const signed: bigint[] = [];
     const certifier = new Certifier(target, {
       node,

@@ -25,7 +25,9 @@ import { until } from "../../../support/until";
 describe("a new node of a rollup", () => {
   let directory: string;
 
-  beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "node-"))));
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), "node-"));
+  });
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
   /** Follows until it has reached the latest batch, then ends. */

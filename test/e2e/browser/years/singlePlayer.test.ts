@@ -38,7 +38,8 @@ describe("A single-player game", () => {
     const site = (await playgroundForTimeTravel({ mustBeIntact: true })).webApp.url;
     id = await startCommand(folder, "publish", "--site", site).said(/\/play\/(\d+)$/);
     browser = await startBrowser();
-    [player, stranger] = [await newPerson(browser, site, "phone"), await newPerson(browser, site)];
+    player = await newPerson(browser, site, "phone");
+    stranger = await newPerson(browser, site);
   });
 
   before(async () => {

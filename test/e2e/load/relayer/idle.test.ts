@@ -85,7 +85,9 @@ describe("An idle process", () => {
       return result;
     });
   });
-  beforeEach(() => void (clock = new PollClock()));
+  beforeEach(() => {
+    clock = new PollClock();
+  });
   after(() => endpoint.stop());
 
   const addressOf = (name: Name): string => deployment.deploymentFile.contracts[name]?.address as string;

@@ -275,8 +275,11 @@ describe("Gateway model", () => {
       const rotation = { epoch, validUntil: at + 6n * DAY, signers: next.map((wallet) => wallet.address) };
       const { signers, signatures } = signRotation(model.wallets, rotation, target);
       await attempt("rotate", undefined, () => gateway.rotate(rotation, signers, signatures));
-      [model.previous, model.previousUntil] = [model.wallets, at + OVERLAP];
-      [model.epoch, model.wallets, model.validUntil] = [epoch, next, rotation.validUntil];
+      model.previous = model.wallets;
+      model.previousUntil = at + OVERLAP;
+      model.epoch = epoch;
+      model.wallets = next;
+      model.validUntil = rotation.validUntil;
       remote.epoch = epoch;
     };
 

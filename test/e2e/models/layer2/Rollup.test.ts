@@ -328,7 +328,8 @@ class Run {
     if (kind === "pay") {
       const rejection = poster.bond === 0n ? undefined : "WrongBond";
       if ((await this.send("payBond", rejection, () => as.payBond({ value: BOND }))) === undefined) return;
-      [poster.bond, poster.leavingAt] = [BOND, 0n];
+      poster.bond = BOND;
+      poster.leavingAt = 0n;
     } else if (kind === "leave") {
       const rejection = poster.bond === 0n ? "BondMissing" : poster.leavingAt === 0n ? undefined : "PosterIsLeaving";
       if ((await this.send("announceLeaving", rejection, () => as.announceLeaving())) === undefined) return;
@@ -338,7 +339,8 @@ class Run {
       const staying = poster.leavingAt === 0n ? "PosterIsNotLeaving" : early;
       const rejection = poster.bond === 0n ? "NothingToWithdraw" : staying;
       if ((await this.send("withdrawBond", rejection, () => as.withdrawBond(poster.address))) === undefined) return;
-      [poster.bond, poster.leavingAt] = [0n, 0n];
+      poster.bond = 0n;
+      poster.leavingAt = 0n;
     }
   }
 

@@ -37,7 +37,8 @@ class BusyTable {
 
   /** Plays some rounds and closes; resolves to false if the table stands still. */
   async play(): Promise<boolean> {
-    const parties = (this.parties = await this.seat());
+    const parties = await this.seat();
+    this.parties = parties;
     const closer = this.random(this.players);
     const told = await Promise.all(parties.map((party, me) => this.keepCalling(party, me === closer)));
     await Promise.all(parties.map(({ client }) => client.leaveChannel()));

@@ -178,7 +178,8 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     const before = await this.cos.balanceOf(this.vault);
     if (!(await this.operate("sweepUndistributed", this.one(this.players), [], expected))) return;
     expect((await this.cos.balanceOf(this.vault)) - before).to.equal(next.undistributed);
-    [next.funded, next.undistributed] = [next.funded - next.undistributed, 0n];
+    next.funded = next.funded - next.undistributed;
+    next.undistributed = 0n;
     this.exact = next;
   }
 

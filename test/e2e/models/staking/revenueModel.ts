@@ -75,7 +75,8 @@ export class PoolModel {
     let n = 0n;
     let d = 1n;
     for (const [weight, streamed] of this.streamedByWeight(position, token)) {
-      [n, d] = [n * weight + streamed * d, d * weight];
+      n = n * weight + streamed * d;
+      d = d * weight;
     }
     return { n: n * position.weight, d: d * WEEK };
   }

@@ -185,7 +185,9 @@ class Walk {
                 ? "BudgetExceeded"
                 : undefined,
       () => this.schedule.connect(stranger ? this.fixture.bob : this.fixture.treasurer).setPhase(phase, total, GAS),
-      () => (plan.totals[phase] = total),
+      () => {
+        plan.totals[phase] = total;
+      },
     );
   }
 
@@ -195,7 +197,9 @@ class Walk {
       "setRecipient",
       account === ethers.ZeroAddress ? "ZeroRecipient" : undefined,
       () => this.schedule.connect(this.fixture.treasurer).setRecipient(account, GAS),
-      () => (this.recipient = account),
+      () => {
+        this.recipient = account;
+      },
     );
   }
 

@@ -177,7 +177,9 @@ class Run {
       "approve",
       stranger ? "AccessManagedUnauthorized" : undefined,
       () => (stranger ? vault.connect(alice) : vault).approve(cos, airdrop, amount, GAS),
-      () => (this.allowance = amount),
+      () => {
+        this.allowance = amount;
+      },
     );
   }
 

@@ -246,7 +246,10 @@ describe("ValidatorRegistry against a model", () => {
           // A registered key is taken; the status is checked first.
           if (!(await attempt(() => register(registry, operator.member), error))) return false;
           if (model.joinsWithoutVote(operator, next)) model.enter(operator);
-          else [operator.status, operator.expiresAt] = [STATUS.candidate, next + VOTING];
+          else {
+            operator.status = STATUS.candidate;
+            operator.expiresAt = next + VOTING;
+          }
           return true;
         },
         propose: async () => {

@@ -213,7 +213,9 @@ describe("Delegation against an exact model", () => {
       const first = timestamp / DAY - 1n;
       await at(timestamp);
       await acts.settle(first, undefined, [], fixture.validators);
-      [model.nextEpoch, model.settledAt, model.passedUntil] = [first + 1n, timestamp, timestamp];
+      model.nextEpoch = first + 1n;
+      model.settledAt = timestamp;
+      model.passedUntil = timestamp;
       const read = () =>
         reader.read(
           address,
@@ -264,7 +266,8 @@ describe("Delegation against an exact model", () => {
           }
         }
         if (seconds === 0n) return;
-        [pool.seconds, pool.peakShares] = [0n, sharesNow(pool)];
+        pool.seconds = 0n;
+        pool.peakShares = sharesNow(pool);
         for (const position of pool.positions.values()) position.stood = Fraction.ZERO;
       };
       const sharesNow = (pool: ModelPool): bigint => reading.pools[model.pools.indexOf(pool)]!.activeShares;
@@ -366,7 +369,8 @@ describe("Delegation against an exact model", () => {
           const send = () => acts.settle(epoch, proposer?.validator, accountsOf(signed), accountsOf(absent));
           if (!(await attempt(send, error))) return false;
           const elapsed = timestamp - model.settledAt;
-          [model.nextEpoch, model.settledAt] = [epoch + 1n, timestamp];
+          model.nextEpoch = epoch + 1n;
+          model.settledAt = timestamp;
           const total = model.credited + model.streamed(timestamp);
           const due = total - model.settledReward;
           model.settledReward = total;

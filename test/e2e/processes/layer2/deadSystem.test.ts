@@ -211,7 +211,9 @@ async function payEverybody(node: Anybody, client: RollupClient, payer: Signer):
 describe("a layer 2 that nobody serves any more", () => {
   let directory: string;
 
-  beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "dead-"))));
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), "dead-"));
+  });
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
   it("is frozen by anybody, and pays everybody by proofs from chain data alone, to the last unit", async () => {

@@ -83,7 +83,9 @@ describe("a sequencer process that is killed, or started twice", function () {
   this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
-  beforeEach(async () => (layer1 = await Layer1Process.start(4, FUNDS)));
+  beforeEach(async () => {
+    layer1 = await Layer1Process.start(4, FUNDS);
+  });
   afterEach(() => layer1?.stop());
 
   it("has posted what it acknowledged, once, whenever it was killed", async () => {

@@ -7,7 +7,9 @@ describe("a sequencer that starts long after the deployment", function () {
   this.timeout(2 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
-  before(async () => (layer1 = await Layer1Process.start(0, 0n)));
+  before(async () => {
+    layer1 = await Layer1Process.start(0, 0n);
+  });
   after(() => layer1?.stop());
 
   it("finds layer 2 alive beside a challenger, and opens it for deposits", async () => {

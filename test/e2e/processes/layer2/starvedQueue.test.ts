@@ -21,7 +21,9 @@ describe("a sequencer that starves the forced queue", function () {
   this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
-  before(async () => (layer1 = await Layer1Process.start(2, FUNDS)));
+  before(async () => {
+    layer1 = await Layer1Process.start(2, FUNDS);
+  });
   after(() => layer1?.stop());
 
   it("is overtaken by anybody with a bond a day after the entry, and goes on behind that batch, or not at all", async () => {

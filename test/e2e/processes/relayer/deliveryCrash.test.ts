@@ -68,7 +68,9 @@ describe("a relayer that is killed at every await of the delivery path", functio
    */
   async function run(child: ChildProcess, crashAt: number): Promise<CrashReport | undefined> {
     let errors = "";
-    child.stderr?.on("data", (data: Buffer) => (errors += data.toString()));
+    child.stderr?.on("data", (data: Buffer) => {
+      errors += data.toString();
+    });
     const exited = once(child, "exit") as Promise<[number | null, string | null]>;
     const { sourceChainId, sourceGateway, targetChainId, targetGateway } = laneBetween(home, remote);
     const order = {

@@ -43,7 +43,9 @@ function startUnread(folder: string, args: readonly string[]) {
   closeSync(pipe);
   started.push(child);
   let errors = "";
-  child.stderr?.on("data", (data: Buffer) => (errors += data.toString()));
+  child.stderr?.on("data", (data: Buffer) => {
+    errors += data.toString();
+  });
   return { child, errors: () => errors };
 }
 
@@ -54,7 +56,9 @@ const responses = async (port: number): Promise<boolean> =>
   );
 
 describe("a log that nothing reads", () => {
-  before(async () => (relayerProgram = await builtProgram("relayer")));
+  before(async () => {
+    relayerProgram = await builtProgram("relayer");
+  });
 
   afterEach(() => {
     for (const child of started.splice(0)) child.kill("SIGKILL");
@@ -94,7 +98,9 @@ describe("a log that nothing reads", () => {
     started.push(child);
     await once(child.stderr, "data");
     let text = "";
-    child.stdout.on("data", (data: Buffer) => (text += data.toString()));
+    child.stdout.on("data", (data: Buffer) => {
+      text += data.toString();
+    });
     await until("the relayer reports dropped log lines", () => text.includes('"dropped"'));
     const ended = once(child, "close");
     child.stdin.end();

@@ -52,7 +52,8 @@ describe("a watchtower process over anvil", function () {
     directory = mkdtempSync(join(tmpdir(), "watchtower-"));
     node = await startAnvil({ chainId: 31337 });
     provider = providerAt(node.url);
-    [alice, bob] = [accountOf(0).connect(provider), accountOf(1).connect(provider)];
+    alice = accountOf(0).connect(provider);
+    bob = accountOf(1).connect(provider);
     const manager = await deploy<AccessManager>("AccessManager", alice.address);
     registry = await deploy<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
     const game = await deploy<TicTacToe>("TicTacToe");

@@ -70,7 +70,9 @@ async function main(): Promise<void> {
   await client.ready();
   for (;;) {
     const { gameState } = client.state;
-    const next = new Promise<void>((resolve) => (changed = resolve));
+    const next = new Promise<void>((resolve) => {
+      changed = resolve;
+    });
     const turn = gameState === "0x" ? undefined : await rules.turn(getBytes(gameState));
     const isOver = gameState !== "0x" && (await rules.outcome(getBytes(gameState), 2n))?.over === true;
     if (turn !== undefined && turn !== 0n && !isOver) await client.play(take(1)).catch(() => undefined);

@@ -147,7 +147,10 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     const postgres = await startPostgres();
     stops.push(() => postgres.stop());
     home = await startHome({ blockTime: LOCAL.chains.blockSeconds });
-    stops.push(() => (home.provider.destroy(), home.node.stop()));
+    stops.push(() => {
+      home.provider.destroy();
+      return home.node.stop();
+    });
     const deployment = join(folder, "home.json");
     await deployHome(home, deployment, new Wallet(Wallet.createRandom().privateKey));
     home.provider.minesAtOnce = false;

@@ -112,7 +112,12 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await openPage();
       try {
         let respond = (_status: number): void => undefined;
-        large.withheld.set(blocksOf(board)[1]?.cid ?? "", new Promise((resolve) => (respond = resolve)));
+        large.withheld.set(
+          blocksOf(board)[1]?.cid ?? "",
+          new Promise((resolve) => {
+            respond = resolve;
+          }),
+        );
         await page.goto(`${large.origin}/play/7?bot`);
         await untilInPage('document.querySelector(".board progress")?.value === 66');
         respond(404);

@@ -57,7 +57,9 @@ describe("A visitor's first minute", () => {
     return person;
   }
 
-  before(async () => ([browser, local] = await Promise.all([startBrowser(), playground()])));
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+  });
   afterEach(async () => {
     const leaving = people.map((person) => person.leave());
     people = [];

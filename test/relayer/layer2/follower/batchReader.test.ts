@@ -141,8 +141,14 @@ describe("BatchReader", () => {
     const chain = new Chain((number) => number, [versionedHash(commitment)]);
     const jobs: string[] = [];
     const counting = {
-      commit: async () => (jobs.push("commit"), commitment),
-      verify: async ({ proof }: SidecarBlob) => (jobs.push("verify"), proof[0] === 1),
+      commit: async () => {
+        jobs.push("commit");
+        return commitment;
+      },
+      verify: async ({ proof }: SidecarBlob) => {
+        jobs.push("verify");
+        return proof[0] === 1;
+      },
     };
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover: counting });
     const read = () => batches.read(chain.latest, signal).catch(({ message }: Error) => message);

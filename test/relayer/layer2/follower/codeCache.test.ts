@@ -20,7 +20,9 @@ function expectImage(code: AnalyzedCode | undefined, expected: Uint8Array): void
 
 describe("CodeCache", () => {
   let directory: string;
-  beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "code-cache-"))));
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), "code-cache-"));
+  });
   afterEach(() => rmSync(directory, { recursive: true }));
 
   function filled(place?: string): CodeCache {

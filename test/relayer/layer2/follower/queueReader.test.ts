@@ -140,7 +140,10 @@ describe("queue reader", () => {
   it("verifies any number of entries by two reads, and finds a wrong and a missing one by a few more [FOLLOWER-1]", async () => {
     const entries = Array.from({ length: 257 }, (_, i) => getBytes(toBeHex(i, 2)));
     let hash = EMPTY_QUEUE_HASH;
-    const hashes = entries.map((entry) => (hash = nextQueueHash(hash, entry)));
+    const hashes = entries.map((entry) => {
+      hash = nextQueueHash(hash, entry);
+      return hash;
+    });
     const all = new Map(entries.map((entry, i) => [BigInt(i), entry]));
     let reads = 0;
     const reader = new QueueReader(TARGET, {

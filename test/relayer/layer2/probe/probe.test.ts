@@ -15,7 +15,9 @@ describe("the sequencer's probe", () => {
   const { signal } = new AbortController();
   let app: FastifyInstance;
 
-  beforeEach(() => void (app = fastify()));
+  beforeEach(() => {
+    app = fastify();
+  });
   afterEach(() => app.close());
 
   const servePing = (own: string) => app.get(PING_PATH, async ({ query }) => pingResponse(query, own));

@@ -45,7 +45,9 @@ describe("the monitor of a sequencer's role", () => {
     const clock = {
       now: () => now,
       monotonic: () => now,
-      sleep: async (milliseconds: number) => void (now += milliseconds),
+      sleep: async (milliseconds: number) => {
+        now += milliseconds;
+      },
     };
     const monitor = new RoleMonitor({ log, metrics: new Metrics(), clock }, () => end.abort(now));
     monitor.observe({ kind: "role", report: LEADER });

@@ -41,7 +41,9 @@ describe("a replica", () => {
     const replica = new Replica({ ledger, crypto: { ...crypto, recover }, digests, rules }, new MemoryJournal(first));
     const [batch] = made;
     let hadTurn = false;
-    setImmediate(() => (hadTurn = true));
+    setImmediate(() => {
+      hadTurn = true;
+    });
     await replica.apply(batch!, batch!.inputs);
     expect(hadTurn).to.equal(true);
   });

@@ -42,8 +42,12 @@ describe("the state of a follower in a file", () => {
   let directory: string;
   const opened: ReplicaFile[] = [];
 
-  before(async () => (batches = await ScriptedBatches.of(SEED, COUNT)));
-  beforeEach(() => (directory = temporaryFolder("replica-")));
+  before(async () => {
+    batches = await ScriptedBatches.of(SEED, COUNT);
+  });
+  beforeEach(() => {
+    directory = temporaryFolder("replica-");
+  });
   afterEach(async () => {
     for (const file of opened.splice(0)) await file.close();
   });

@@ -114,7 +114,9 @@ describeOnBothLogs("sequencer", () => {
       () => chain.latest.batch.state.queue === 3n && running.sequencer.unposted === 0,
     );
     let release = (): void => undefined;
-    chain.held = new Promise((resolve) => (release = resolve));
+    chain.held = new Promise((resolve) => {
+      release = resolve;
+    });
     const before = chain.batches.length;
     for (let nonce = 0n; nonce < 5n; nonce++) {
       const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;

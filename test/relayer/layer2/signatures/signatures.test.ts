@@ -184,7 +184,13 @@ describe("signatures of the ledger", () => {
 
   it("answers from what is known once, and recovers itself where the signature is another", () => {
     let asked = 0;
-    const counting: LedgerCrypto = { ...slow, recover: (...given) => (asked++, slow.recover(...given)) };
+    const counting: LedgerCrypto = {
+      ...slow,
+      recover: (...given) => {
+        asked++;
+        return slow.recover(...given);
+      },
+    };
     const signers = new KnownSigners(counting, 2);
     const [first, second, third] = [itemOf(0), itemOf(1), itemOf(2)] as const;
     const stranger = player(5).address;

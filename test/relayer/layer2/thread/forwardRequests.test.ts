@@ -23,7 +23,8 @@ describe("Requests for layer 2's thread", () => {
     const routes = new Router(log);
     routes.get("/rollup", async ({ sender, query }) => ({ ip: sender.ip, query }));
     routes.post("/rollup/echo", MAX_REQUEST_BYTES, async ({ body }) => body);
-    [asked, thread] = [[], async () => undefined];
+    asked = [];
+    thread = async () => undefined;
     front = createHttpApi(proxies, log);
     front.get("/rollup/entries", async () => "own");
     forwardRequests(front, async (request) => {
@@ -83,7 +84,9 @@ describe("Requests for layer 2's thread", () => {
   it("are bounded for each address while the thread is busy, also those of a client that left", async () => {
     await start([LOOPBACK]);
     let release = (): void => undefined;
-    const busy = new Promise<void>((resolve) => (release = resolve));
+    const busy = new Promise<void>((resolve) => {
+      release = resolve;
+    });
     thread = () => busy;
     const socket = connect(port, LOOPBACK).resume();
     socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`.repeat(1_100));

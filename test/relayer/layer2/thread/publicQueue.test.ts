@@ -8,7 +8,8 @@ describe("The queue of public messages", () => {
   let sent: string[];
 
   beforeEach(() => {
-    [queue, sent] = [new PublicQueue(() => new Promise((resolve) => (catchUp = resolve))), []];
+    queue = new PublicQueue(() => new Promise((resolve) => (catchUp = resolve)));
+    sent = [];
   });
 
   /** Queues messages that never get a response. */

@@ -35,7 +35,11 @@ describe("The reader of heads", () => {
   };
 
   beforeEach(async () => {
-    [poll, logged, reads, behind, failure] = [0, [], [], 2, undefined];
+    poll = 0;
+    logged = [];
+    reads = [];
+    behind = 2;
+    failure = undefined;
     endpoints = await Promise.all([1, 2].map(() => FaultyEndpoint.before("http://127.0.0.1:9")));
     for (const endpoint of endpoints) endpoint.set({ kind: "scripted", script: honest });
   });
@@ -83,7 +87,8 @@ describe("The reader of heads", () => {
       behind = isVoted ? 2 : 0;
       // Each phase of hints and periods.
       for (let at = 1; at <= PERIOD_POLLS + 1; at++) {
-        [poll, logged] = [0, [100 + at]];
+        poll = 0;
+        logged = [100 + at];
         const blocks = await run(reader(isVoted), at + behind + 4);
         expect(blocks.slice(-4), `a log in poll ${at}`).to.deep.equal([100 + at, 101 + at, 102 + at, 103 + at]);
       }

@@ -82,7 +82,9 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const trustedBlock = typeof trusted === "string" ? trusted : await hashOf(trusted);
     const memory = {
       load: async () => remembered,
-      save: async (epoch: FollowedEpoch) => void (remembered = epoch),
+      save: async (epoch: FollowedEpoch) => {
+        remembered = epoch;
+      },
     };
     return new EndpointQuorum({
       chainId: BigInt(CHAIN_ID),

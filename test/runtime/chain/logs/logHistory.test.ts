@@ -92,7 +92,10 @@ describe("LogHistory", () => {
   it("gives up on an endpoint that serves no logs, without reading receipts", async () => {
     const chain = new LimitedChain(10_000_000, 10, { blocks: 0 });
     const methods = new Set<string>();
-    const { from, to, failure } = await search((method, params) => (methods.add(method), chain.ask(method, params)));
+    const { from, to, failure } = await search((method, params) => {
+      methods.add(method);
+      return chain.ask(method, params);
+    });
     expect([from - to, failure, methods.has("eth_getBlockReceipts")]).to.deep.equal([1n, "nein", false]);
     expect(chain.requests).to.be.lessThan(40);
   });

@@ -47,10 +47,10 @@ describe("Reading logs from a provider with limits", () => {
   it("counts logs without data toward the size of a page that an endpoint has forced it to split", async () => {
     const chain = new LimitedChain(5_000, 7, { addresses: 10 });
     const allowed = [] as number[];
-    const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => (
-      allowed.push(maxBytes),
-      chain.ask(method, params)
-    );
+    const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => {
+      allowed.push(maxBytes);
+      return chain.ask(method, params);
+    };
     await new LogPager({ ask, failed: () => undefined }, 1).page(FILTER, { from: 7n, to: 7n }, "oldest first", signal);
     expect(allowed[0]! - allowed.at(-1)!).to.be.greaterThan(200);
   });

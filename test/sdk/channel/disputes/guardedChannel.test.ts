@@ -322,7 +322,14 @@ describe("ChannelClient with its guard", () => {
     await askToClose(scene);
     await until("all have signed to close", () => alice.signedClose !== undefined);
     let isGone = false;
-    const gone = Promise.all([alice.close(), alice.leaveChannel()].map((wait) => wait.then(() => (isGone = true))));
+    const gone = Promise.all(
+      [alice.close(), alice.leaveChannel()].map((wait) =>
+        wait.then(() => {
+          isGone = true;
+          return isGone;
+        }),
+      ),
+    );
     await contract.challenge(accounts[1], mallory.agreed);
     scene.holdsTransactions = false;
     await scene.aliceWinsOnChain(async () => void expect(isGone).to.equal(false));

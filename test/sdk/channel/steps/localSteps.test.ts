@@ -25,7 +25,9 @@ function withInbox(end: Transport) {
   };
   return {
     transport,
-    hold: () => void (held = []),
+    hold: () => {
+      held = [];
+    },
     holds: (type: string) => held?.some((text) => JSON.parse(text).body?.type === type) === true,
     release() {
       const texts = held ?? [];

@@ -73,11 +73,14 @@ function Evidence({ club, claim }: ClaimProps) {
   const problem = useSignal<string | undefined>(undefined);
   useSignalEffect(() => {
     const chosen = file.value;
-    [hash.value, problem.value] = ["", undefined];
+    hash.value = "";
+    problem.value = undefined;
     if (chosen === undefined) return;
     hashFile(chosen).then(
       (hashed) => chosen === file.value && (hash.value = hashed.hash),
-      (error: Error) => (problem.value = error.message),
+      (error: Error) => {
+        problem.value = error.message;
+      },
     );
   });
   const isSame = hash.value === claim.document;

@@ -256,7 +256,13 @@ function DelegationForm({ site, view }: ViewProps) {
             .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))
             .map((validator) => (
               <label key={validator.address}>
-                <input type="radio" name="validator" onChange={() => (chosen.value = validator.address)} />
+                <input
+                  type="radio"
+                  name="validator"
+                  onChange={() => {
+                    chosen.value = validator.address;
+                  }}
+                />
                 <Candidate
                   site={site}
                   validator={validator}

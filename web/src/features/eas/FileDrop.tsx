@@ -14,12 +14,16 @@ export function FileDrop() {
   const field = useRef<HTMLLabelElement>(null);
   const take = (file: File | undefined): void => {
     if (file === undefined) return;
-    [latest.current, dropped.value, problem.value] = [file, undefined, undefined];
+    latest.current = file;
+    dropped.value = undefined;
+    problem.value = undefined;
     // The result appears below the field, which may be far from where the file was dropped.
     field.current?.scrollIntoView({ block: "center" });
     hashFile(file).then(
       (hashed) => latest.current === file && (dropped.value = hashed),
-      (error: Error) => (problem.value = error.message),
+      (error: Error) => {
+        problem.value = error.message;
+      },
     );
   };
   useLayoutEffect(() => {

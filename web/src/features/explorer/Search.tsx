@@ -50,7 +50,10 @@ export function Search() {
   const timer = useRef(0);
   const suggest = (text: string, ms = 0): void => {
     clearTimeout(timer.current);
-    timer.current = window.setTimeout(() => (typed.value = text), ms);
+    timer.current = window.setTimeout(() => {
+      typed.value = text;
+      return typed.value;
+    }, ms);
   };
   // A replay's board is removed while a text field is shown, so the field is hidden there until it is needed.
   const openedAt = useSignal("");

@@ -13,7 +13,9 @@ export function loadExtensions<Extension>(
   const loaded = signal<ReadonlyMap<WebApp, Extension>>(new Map());
   for (const app of installedApps()) {
     load(app)?.then(
-      (extension) => (loaded.value = new Map(loaded.peek()).set(app, extension)),
+      (extension) => {
+        loaded.value = new Map(loaded.peek()).set(app, extension);
+      },
       (error: unknown) => console.error(error),
     );
   }

@@ -74,7 +74,9 @@ function Conversation(props: ConversationProps) {
     document.addEventListener("visibilitychange", mark);
     return () => document.removeEventListener("visibilitychange", mark);
   });
-  const send = async (text: string): Promise<void> => void (missed.value = await chat.send(conversation, text));
+  const send = async (text: string): Promise<void> => {
+    missed.value = await chat.send(conversation, text);
+  };
   const invite = async (): Promise<void> => {
     const path = await (await import("./invitation")).chooseTable(team?.members.length ?? 2);
     await send(location.origin + path);

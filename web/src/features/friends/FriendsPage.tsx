@@ -151,7 +151,12 @@ function Export() {
     nsec.value = secret && nsecOf(secret);
   };
   return (
-    <details class="formula" onToggle={() => (nsec.value = undefined)}>
+    <details
+      class="formula"
+      onToggle={() => {
+        nsec.value = undefined;
+      }}
+    >
       <summary>{t("Use another Nostr app")}</summary>
       <p>
         {t("Anyone with your chat key can read your messages and send messages as you. The key cannot move funds.")}

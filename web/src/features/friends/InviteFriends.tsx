@@ -14,7 +14,10 @@ export function InviteFriends({ link }: { readonly link: string }) {
   if (chat === undefined) return null;
   const invite = (conversation: string) => {
     const send = async () =>
-      chat.send(conversation, link).then(() => (invited.value = [...invited.value, conversation]));
+      chat.send(conversation, link).then(() => {
+        invited.value = [...invited.value, conversation];
+        return invited.value;
+      });
     return invited.value.includes(conversation) ? (
       <small>{t("Invited")}</small>
     ) : (

@@ -69,7 +69,9 @@ export function TableChat({ table, owners }: TableProps) {
   const last = revision.value >= 0 ? talk?.lines.at(-1) : undefined;
   const faded = useSignal<Line | undefined>(undefined);
   useEffect(() => {
-    const timer = setTimeout(() => (faded.value = last), LINE_MS);
+    const timer = setTimeout(() => {
+      faded.value = last;
+    }, LINE_MS);
     return () => clearTimeout(timer);
   }, [last]);
   const show = () =>

@@ -24,7 +24,13 @@ export async function chooseTable(players: number): Promise<string> {
   await showSheet(t("Invite to a game"), (done) => (
     <div class="stack">
       {tables.map(({ game, settings }) => (
-        <button key={`${game.id} ${settings.seats}`} onClick={() => (chosen.push(settings), done())}>
+        <button
+          key={`${game.id} ${settings.seats}`}
+          onClick={() => {
+            chosen.push(settings);
+            done();
+          }}
+        >
           {t("{game} ({seats} players)", { game: localize(game.manifest).name, seats: settings.seats })}
         </button>
       ))}

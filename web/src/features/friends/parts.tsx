@@ -98,7 +98,9 @@ export function Write({ max, send }: WriteProps) {
         enterKeyHint="send"
         maxLength={max}
         value={typed.value}
-        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+        onInput={({ currentTarget }) => {
+          typed.value = currentTarget.value;
+        }}
       />
       <button class="primary" aria-busy={isBusy}>
         {t("Send")}

@@ -92,7 +92,10 @@ effect(() => {
     });
     current.value = { chat };
     const stop = effect(() => (isWanted.asVisible.value || isWanted.asFirst.value ? chat.open() : chat.close()));
-    end = () => (stop(), chat.close());
+    end = () => {
+      stop();
+      chat.close();
+    };
   });
   return () => {
     isEnded = true;
@@ -101,8 +104,16 @@ effect(() => {
   };
 });
 
-document.addEventListener("visibilitychange", () => (isWanted.asVisible.value = !document.hidden));
+document.addEventListener("visibilitychange", () => {
+  isWanted.asVisible.value = !document.hidden;
+});
 navigator.locks
-  .request("chat", () => new Promise(() => (isWanted.asFirst.value = true)))
+  .request(
+    "chat",
+    () =>
+      new Promise(() => {
+        isWanted.asFirst.value = true;
+      }),
+  )
   // A browser that blocks site data denies locks too. Nobody can sign in there, so there is no chat to connect.
   .catch(() => undefined);

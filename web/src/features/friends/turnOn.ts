@@ -44,7 +44,10 @@ export async function requireChat(): Promise<Chat> {
 
 function keyOwner(account: Remembered): Owner {
   let key: Promise<string> | undefined;
-  const material = () => (key ??= ownWords(account).unlock());
+  const material = () => {
+    key ??= ownWords(account).unlock();
+    return key;
+  };
   return { material, sign: async (data) => nobleSignatures.keyOf(await material()).sign(bindingDigest(data)) };
 }
 

@@ -50,7 +50,11 @@ function Card({ site, parameter }: Props) {
           </Row>
         ))}
       </ul>
-      <details onToggle={() => (isOpen.value = true)}>
+      <details
+        onToggle={() => {
+          isOpen.value = true;
+        }}
+      >
         <summary>{t("History")}</summary>
         {isOpen.value && <History site={site} parameter={parameter} />}
       </details>

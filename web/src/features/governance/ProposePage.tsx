@@ -107,7 +107,12 @@ function Composer({ site }: SiteProps) {
   return (
     <Section title={t("Proposal")}>
       <Calls site={site} calls={calls} isSimulated />
-      <button class="plain" onClick={() => (draft.value = [])}>
+      <button
+        class="plain"
+        onClick={() => {
+          draft.value = [];
+        }}
+      >
         {t("Start over")}
       </button>
       <details key={calls.length}>

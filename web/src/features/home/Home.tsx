@@ -44,7 +44,9 @@ const normalized = ({ players, games }: Activity): Activity => ({
 
 /** The first page, with a button that starts a game, the list of games, and what is happening on the site. */
 export function Home() {
-  useEffect(() => void (document.title = "COS GameNet"), []);
+  useEffect(() => {
+    document.title = "COS GameNet";
+  }, []);
   const query = useGames();
   const activity = useActivity();
   const waiting = useWaiting();

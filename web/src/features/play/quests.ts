@@ -43,9 +43,9 @@ export function useCounting(
         });
       }
     };
-    count().catch(
-      () => (problem.value = t("This game did not count toward quests, because the site could not sponsor it today.")),
-    );
+    count().catch(() => {
+      problem.value = t("This game did not count toward quests, because the site could not sponsor it today.");
+    });
   }, [seat]);
   return problem.value;
 }

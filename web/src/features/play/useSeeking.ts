@@ -40,7 +40,8 @@ export function useSeeking() {
   useEffect(() => cancel, []);
   const sit = async (ticket: MatchmakingTicket, itemId: bigint, given?: PlayerAccount): Promise<string | undefined> => {
     next.current = undefined;
-    const { signal } = (ended.current = new AbortController());
+    ended.current = new AbortController();
+    const { signal } = ended.current;
     const player = given ?? (await (await import("../../account/player")).becomePlayer(ticket, signal));
     const item = itemId === 0n ? undefined : await ownItem(player, itemId);
     activeTicket.value = ticket;
@@ -55,7 +56,9 @@ export function useSeeking() {
       ticket,
       item,
       signal,
-      onStage: (reached) => (stage.value = reached),
+      onStage: (reached) => {
+        stage.value = reached;
+      },
       onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
     });
     if (table === undefined) return next.current && sit(next.current, itemId);
@@ -74,7 +77,9 @@ export function useSeeking() {
           onFailure?.();
           throw error;
         })
-        .finally(() => (stage.value = undefined));
+        .finally(() => {
+          stage.value = undefined;
+        });
       if (table === undefined) return;
       onStart?.(table);
       route(tablePath(table));

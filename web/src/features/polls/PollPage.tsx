@@ -134,7 +134,13 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
             ? t("You have already voted. A vote cannot be changed.")
             : t("Your vote was counted.")}
         </p>
-        <button onClick={() => (isDone.value = false)}>{t("Not sure? Resend your vote")}</button>
+        <button
+          onClick={() => {
+            isDone.value = false;
+          }}
+        >
+          {t("Not sure? Resend your vote")}
+        </button>
       </>
     );
   }
@@ -156,7 +162,13 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
         <div class="choices" role="radiogroup" aria-label={t("Your vote in this poll")}>
           {poll.choices.map(({ text }, at) => (
             <label key={at}>
-              <input type="radio" name="choice" onChange={() => (choice.value = at)} />
+              <input
+                type="radio"
+                name="choice"
+                onChange={() => {
+                  choice.value = at;
+                }}
+              />
               <bdi>{text}</bdi>
             </label>
           ))}

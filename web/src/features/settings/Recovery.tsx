@@ -21,7 +21,9 @@ import { t } from "../../ui/language";
  */
 export function Recovery({ site, account }: { readonly site: Site; readonly account: Remembered }) {
   const words = useSignal<string | undefined>(undefined);
-  const show = async (): Promise<void> => void (words.value = await ownWords(account).words());
+  const show = async (): Promise<void> => {
+    words.value = await ownWords(account).words();
+  };
   return (
     <>
       <Section title={t("Back up your account")}>
@@ -52,7 +54,13 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
             </div>
             <div class="row">
               <button onClick={() => print()}>{t("Print")}</button>
-              <button onClick={() => (words.value = undefined)}>{t("Hide")}</button>
+              <button
+                onClick={() => {
+                  words.value = undefined;
+                }}
+              >
+                {t("Hide")}
+              </button>
             </div>
           </>
         )}

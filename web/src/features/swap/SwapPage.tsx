@@ -44,7 +44,9 @@ function Swap({ user }: AccountProps) {
         <SelectField label={t("You sell")} value={sold} options={optionsOf(tokens)} />
         <button
           aria-label={t("Switch direction")}
-          onClick={() => ([sold.value, bought.value] = [to.address, from.address])}
+          onClick={() => {
+            [sold.value, bought.value] = [to.address, from.address];
+          }}
         >
           <Icon name="swap" />
         </button>

@@ -65,7 +65,9 @@ function Add({ user }: AccountProps) {
           {payer.value === undefined ? (
             <WalletPicker
               site={site}
-              use={(account) => void (payer.value = connectAccount(site, account, store, review))}
+              use={(account) => {
+                payer.value = connectAccount(site, account, store, review);
+              }}
             />
           ) : (
             <>

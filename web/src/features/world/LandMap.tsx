@@ -34,7 +34,9 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
   useEffect(() => {
     let isCurrent = true;
     void readGrid(world.land.origins, here, GRID_RADIUS).then((read) => isCurrent && (grid.value = read ?? grid.value));
-    return () => void (isCurrent = false);
+    return () => {
+      isCurrent = false;
+    };
   }, [here, world.land.grid.value]);
   const known = grid.value ?? new Map();
   const nameOf = (cell: Cell): string | undefined =>

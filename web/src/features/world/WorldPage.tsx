@@ -57,7 +57,11 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
     // Also subscribe to the account, because a parcel sale emits no `World` event but does mention the buyer and
     // seller.
     const ends = [contract, account].map(
-      (topic) => topic && onChange(topic, () => (timer ??= setTimeout(refresh, REFRESH_MS))),
+      (topic) =>
+        topic &&
+        onChange(topic, () => {
+          timer ??= setTimeout(refresh, REFRESH_MS);
+        }),
     );
     return () => {
       clearTimeout(timer);
@@ -80,8 +84,32 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
 function Actions({ world }: { readonly world: World }) {
   const isBuilding = useSignal(false);
   const seated = useSignal<TableSpot | undefined>(undefined);
-  if (isBuilding.value) return <Lazy load={builder} props={{ world, onEnd: () => (isBuilding.value = false) }} />;
-  if (seated.value) return <Lazy load={seat} props={{ spot: seated.value, onEnd: () => (seated.value = undefined) }} />;
+  if (isBuilding.value)
+    return (
+      <Lazy
+        load={builder}
+        props={{
+          world,
+          onEnd: () => {
+            isBuilding.value = false;
+            return isBuilding.value;
+          },
+        }}
+      />
+    );
+  if (seated.value)
+    return (
+      <Lazy
+        load={seat}
+        props={{
+          spot: seated.value,
+          onEnd: () => {
+            seated.value = undefined;
+            return seated.value;
+          },
+        }}
+      />
+    );
   const here = world.land.here.value;
   const grid = world.land.grid.value;
   const parcel = grid?.get(keyOf(here));
@@ -91,7 +119,13 @@ function Actions({ world }: { readonly world: World }) {
   return (
     <>
       {tables.map((spot) => (
-        <button key={spot.room} class="primary" onClick={() => (seated.value = spot)}>
+        <button
+          key={spot.room}
+          class="primary"
+          onClick={() => {
+            seated.value = spot;
+          }}
+        >
           {t("Sit down: {game}", { game: world.gameName(spot.game) })}
         </button>
       ))}
@@ -118,7 +152,12 @@ function Actions({ world }: { readonly world: World }) {
         />
       )}
       {isOwn && world.town.value && (
-        <button class="primary" onClick={() => (isBuilding.value = true)}>
+        <button
+          class="primary"
+          onClick={() => {
+            isBuilding.value = true;
+          }}
+        >
           {t("Build")}
         </button>
       )}

@@ -48,14 +48,24 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
         </h1>
         {!isBuilding && <VrButton town={world.town.value} />}
         {!isBuilding && !isFlat.value && (
-          <button aria-pressed={showsMap.value} onClick={() => (showsMap.value = !showsMap.value)}>
+          <button
+            aria-pressed={showsMap.value}
+            onClick={() => {
+              showsMap.value = !showsMap.value;
+            }}
+          >
             {t("Map")}
           </button>
         )}
         {!isBuilding && menu}
       </div>
       {(isFlat.value || showsMap.value) && !isBuilding && (
-        <LandMap world={world} onTravel={() => (showsMap.value = false)} />
+        <LandMap
+          world={world}
+          onTravel={() => {
+            showsMap.value = false;
+          }}
+        />
       )}
       <div class="world-foot">
         {!isBuilding && talk && <talk.Log />}
@@ -108,7 +118,8 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     const { Talk, relayAmong } = await import("./talk/talk");
     const relay = await relayAmong(land.origins);
     if (!isOpen) return;
-    const talk = (world.talk.value = new Talk(world, relay, world.server));
+    const talk = new Talk(world, relay, world.server);
+    world.talk.value = talk;
     ends.push(() => talk.close());
   };
   const attempt = (): void => {
@@ -117,7 +128,9 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     isBusy = true;
     void complete()
       .catch(() => undefined)
-      .then(() => (isBusy = false));
+      .then(() => {
+        isBusy = false;
+      });
   };
   attempt();
   const timer = setInterval(attempt, RETRY_MS);
@@ -132,7 +145,9 @@ function VrButton({ town }: { readonly town: Town | undefined }) {
   const isSupported = useSignal(false);
   useEffect(() => {
     navigator.xr?.isSessionSupported("immersive-vr").then(
-      (is) => (isSupported.value = is),
+      (is) => {
+        isSupported.value = is;
+      },
       () => undefined,
     );
   }, []);

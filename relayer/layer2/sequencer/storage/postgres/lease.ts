@@ -118,7 +118,8 @@ export class Lease {
     if (row === undefined) return false;
     // A lapse that ends here may have begun after the last check.
     this.check();
-    [this.term, this.renewed] = [row.term, sent];
+    this.term = row.term;
+    this.renewed = sent;
     this.check();
     return true;
   }

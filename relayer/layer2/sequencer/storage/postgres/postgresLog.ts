@@ -113,7 +113,9 @@ export class PostgresLog implements SequencerLog {
         if (row.position === null) break;
         if (BigInt(row.position) !== this.next) throw await this.gap();
         const records = recordsOf(row);
-        [term, isAtCheckpoint, this.tailBytes] = [row.term, false, Number(row.tailBytes)];
+        term = row.term;
+        isAtCheckpoint = false;
+        this.tailBytes = Number(row.tailBytes);
         this.last = { position: this.next++, term };
         yield { name: row.position, records };
       }
@@ -154,7 +156,8 @@ export class PostgresLog implements SequencerLog {
   }
 
   async rewrite(section: string, records: readonly Uint8Array[]): Promise<void> {
-    [this.next, this.last] = [BigInt(section), undefined];
+    this.next = BigInt(section);
+    this.last = undefined;
     await this.writeFrame(WRITE.rewrite, records);
   }
 
@@ -166,13 +169,15 @@ export class PostgresLog implements SequencerLog {
     const frame = encodeFrame(records, 0, 0);
     const tailBytes = this.tailBytes + frame.length;
     await this.lease.write(text, this.next, FRAME_FORMAT, tailBytes, frame, ...values);
-    [this.tailBytes, this.last] = [tailBytes, { position: this.next++, term: this.lease.term ?? 0 }];
+    this.tailBytes = tailBytes;
+    this.last = { position: this.next++, term: this.lease.term ?? 0 };
   }
 
   /** Continues after all existing frames. The gap tells a standby that the next frame does not follow its last one. */
   private async skipOldFrames(): Promise<bigint> {
     const [row] = await this.lease.query<{ position: string }>(READ.end);
-    [this.next, this.tailBytes] = [BigInt(row?.position ?? 0) + 2n, 0];
+    this.next = BigInt(row?.position ?? 0) + 2n;
+    this.tailBytes = 0;
     return this.next;
   }
 
@@ -224,7 +229,8 @@ function* split(records: readonly Uint8Array[]): Generator<readonly Uint8Array[]
   for (const [at, record] of records.entries()) {
     if ((bytes += record.length) < IMPORTED_FRAME_BYTES) continue;
     yield records.slice(start, at + 1);
-    [start, bytes] = [at + 1, 0];
+    start = at + 1;
+    bytes = 0;
   }
   yield records.slice(start);
 }

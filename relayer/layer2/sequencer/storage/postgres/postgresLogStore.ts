@@ -24,14 +24,16 @@ export class PostgresLogStore implements LogStore {
 
   async begin(listener: LogListener, signal: AbortSignal): Promise<PostgresSession> {
     const { scope, clock } = this;
-    const database = (this.database ??= await this.connect());
+    this.database ??= await this.connect();
+    const database = this.database;
     const lease = new Lease({ database, scope, clock, listener }, signal);
     // Whatever ended the previous session, it may have been a failover to a replica that lacks the latest commits.
     const last = this.previous?.log.last;
     if (last !== undefined && (await lease.query(READ.lost, last.position, last.term)).length > 0) {
       listener.framesLost(last);
     }
-    return (this.previous = new PostgresSession(lease));
+    this.previous = new PostgresSession(lease);
+    return this.previous;
   }
 
   async close(): Promise<void> {

@@ -43,8 +43,12 @@ function passDays(model: Model, now: bigint): void {
     if (points === 0n) continue;
     const issue = min((points * CEILING) / WHOLE, DAILY, model.unmined);
     const released = (model.reserve * issue) / model.unmined;
-    for (const each of model.accounts) [each.mined, each.points] = [each.mined + (each.points * issue) / points, 0n];
-    [model.unmined, model.reserve] = [model.unmined - issue, model.reserve - released];
+    for (const each of model.accounts) {
+      each.mined = each.mined + (each.points * issue) / points;
+      each.points = 0n;
+    }
+    model.unmined = model.unmined - issue;
+    model.reserve = model.reserve - released;
     model.accounts[0].mined += released;
     model.accounts[0].earned += points / 5n;
   }
@@ -54,9 +58,11 @@ function passDays(model: Model, now: bigint): void {
 function settle(model: Model, account: Account, now: bigint): void {
   passDays(model, now);
   const streamed = (model.stream * (now - model.at)) / (DAY - (model.at % DAY));
-  [model.stream, model.at] = [model.stream - streamed, now];
+  model.stream = model.stream - streamed;
+  model.at = now;
   share(model, streamed);
-  [account.earned, account.accrued] = [account.earned + account.accrued / SCALE, 0n];
+  account.earned = account.earned + account.accrued / SCALE;
+  account.accrued = 0n;
 }
 
 /** Each operation on the model; it returns the error that the contract must give. */
@@ -68,9 +74,12 @@ const RULES = {
   },
   fund(model, own, amount) {
     if (own !== model.accounts[0]) return "NotCampaignOperator";
-    [model.unmined, model.reserve] = [model.unmined + amount / 30n, model.reserve + amount];
+    model.unmined = model.unmined + amount / 30n;
+    model.reserve = model.reserve + amount;
   },
-  lock: (_, own, amount) => void (own.locked += amount),
+  lock: (_, own, amount) => {
+    own.locked += amount;
+  },
   unlock: (_, own, amount) => (amount > own.locked ? "UnlockExceedsLocked" : void (own.locked -= amount)),
   claim: (_, own) => (own.mined === 0n ? "NothingToTransfer" : void (own.mined = 0n)),
   collect: (_, own) => (own.earned === 0n ? "NothingToTransfer" : void (own.earned = 0n)),

@@ -5,7 +5,9 @@ import { expect } from "chai";
 
 describe("The second file", () => {
   let start: Date;
-  before(async () => (start = new Date(1_000 * (await time.latest()))));
+  before(async () => {
+    start = new Date(1_000 * (await time.latest()));
+  });
 
   it("starts on a new chain, on a Friday at 01:10, before its own hooks run", () => {
     expect(start.getUTCFullYear()).to.be.at.most(new Date().getUTCFullYear() + 1);

@@ -60,7 +60,9 @@ describe("batches of layer 1 that a node shows", () => {
   let archive: ReplicaArchive;
 
   beforeEach(() => {
-    [read, isReachable, nowMs] = [[], true, 0];
+    read = [];
+    isReachable = true;
+    nowMs = 0;
     const first = firstBatch({ number: 1n, timestamp: 1n });
     const batches = Array.from({ length: 9 }, (_, i) => ({ batch: { ...first, number: BigInt(i) }, hash: id(`${i}`) }));
     const reader = {

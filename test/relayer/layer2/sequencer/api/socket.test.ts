@@ -30,7 +30,8 @@ describe("socket of layer 2", () => {
   let passed: number;
 
   beforeEach(async () => {
-    [taken, passed] = [Promise.resolve(), 0];
+    taken = Promise.resolve();
+    passed = 0;
     server = createServer();
     progress = new Progress();
     /** A sequencer that accepts nothing, and reports what a test sets. */
@@ -89,7 +90,9 @@ describe("socket of layer 2", () => {
 
   it("reads no more from a client while its handler is busy, and loses none of its messages", async () => {
     let take = (): void => undefined;
-    taken = new Promise((resolve) => (take = resolve));
+    taken = new Promise((resolve) => {
+      take = resolve;
+    });
     const accepted = once(server, "connection") as Promise<[Socket]>;
     const socket = await open(SOCKET.path);
     const [served] = await accepted;
@@ -107,7 +110,9 @@ describe("socket of layer 2", () => {
 
   it("passes one message of a client at a time, and answers no ping of one that does not read", async () => {
     let take = (): void => undefined;
-    taken = new Promise((resolve) => (take = resolve));
+    taken = new Promise((resolve) => {
+      take = resolve;
+    });
     const accepted = once(server, "connection") as Promise<[Socket]>;
     const socket = await open(SOCKET.path);
     const [served] = await accepted;

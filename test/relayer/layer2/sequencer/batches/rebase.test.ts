@@ -202,7 +202,9 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       const chain = funded();
       let isVerifying = false;
       let callRules = (): void => undefined;
-      const checking = new Promise<void>((resolve) => (callRules = resolve));
+      const checking = new Promise<void>((resolve) => {
+        callRules = resolve;
+      });
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
       await until(
@@ -210,7 +212,9 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
         () => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined,
       );
       let reject = (): void => undefined;
-      chain.held = new Promise((resolve) => (reject = resolve));
+      chain.held = new Promise((resolve) => {
+        reject = resolve;
+      });
       chain.rejection = "QueueTimeTooEarly";
       const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(5).address, amount: 10n } as const;
       await sequencer.intake.submit(SOURCE, [signedNow(running, toNew, 0, 0n)]);

@@ -116,7 +116,8 @@ describe("The sequencer under layer 1's clocks", () => {
 
   /** Starts a sequencer with a running session, and uses up both clocks. */
   async function drained(terms = TERMS): Promise<void> {
-    [chain, directory] = [new StoppedChain(), newDirectory()];
+    chain = new StoppedChain();
+    directory = newDirectory();
     chain.terms = terms;
     fund(chain, 2);
     listGame(chain);

@@ -40,7 +40,11 @@ describe("the grace period", () => {
       reachability.record(each(second, timeouts));
       const header = { time: BigInt(second), queueTime: BigInt(second), movesHalt: NO_HALT };
       if (!reachability.isReachable) timeouts.suspend();
-      else await timeouts.round(header, async () => ((at = second), { hash: undefined, rejected: rejected("BUSY") }));
+      else
+        await timeouts.round(header, async () => {
+          at = second;
+          return { hash: undefined, rejected: rejected("BUSY") };
+        });
     }
     return at;
   }
@@ -60,7 +64,10 @@ describe("the grace period", () => {
 
   it("does not pass while a table's moves are rejected, and ends if that happens only now and then", async () => {
     const rejecting = (isNow: (second: number) => boolean) =>
-      timedOutAt(60, (second, timeouts) => (isNow(second) && timeouts.rejected(1), true));
+      timedOutAt(60, (second, timeouts) => {
+        isNow(second) && timeouts.rejected(1);
+        return true;
+      });
     expect(await rejecting((second) => second < 500)).to.be.above(559);
     expect(await rejecting((second) => second % 40 === 0)).to.be.within(120, 160);
   });

@@ -15,7 +15,8 @@ describe("quotas", () => {
   let strangers: number;
 
   beforeEach(() => {
-    [time, strangers] = [0, 0];
+    time = 0;
+    strangers = 0;
     quotas = new Quotas({ ...DEFAULTS.quotas, sponsored: new Set([7n, 8n]) }, { monotonic: () => time });
   });
 

@@ -18,7 +18,8 @@ describe("reservations", () => {
   let tables: number;
 
   beforeEach(() => {
-    [reservations, tables] = [new Reservations(gameLeaf, WORK_RATES), 0];
+    reservations = new Reservations(gameLeaf, WORK_RATES);
+    tables = 0;
   });
 
   /** Opens tables until one is refused, each from a new address unless `applicant` names one; returns their number. */

@@ -35,7 +35,8 @@ describe("shares of stakers", () => {
   }
 
   beforeEach(() => {
-    [seconds, directory] = [0, newDirectory()];
+    seconds = 0;
+    directory = newDirectory();
     hasGame = async (gameId) => gameId <= 7n;
     return load();
   });

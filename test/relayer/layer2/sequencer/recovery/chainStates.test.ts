@@ -25,7 +25,9 @@ describe("the state that a sequencer takes from its follower", () => {
       between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)),
     };
     let isCopying = true;
-    const copied = new ChainStates(runner as never, crypto).latest().finally(() => (isCopying = false));
+    const copied = new ChainStates(runner as never, crypto).latest().finally(() => {
+      isCopying = false;
+    });
     for (let amount = 1n; isCopying; amount++) {
       await steps.runExclusive(async () => {
         ledger.put(index, { ...balance, amount });

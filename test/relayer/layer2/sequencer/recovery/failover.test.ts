@@ -86,7 +86,9 @@ describe("sequencers that share a log", () => {
   let started: Pick<Running, "stop">[];
 
   beforeEach(() => {
-    [chain, scope, started] = [new MemoryChain(), randomUUID(), []];
+    chain = new MemoryChain();
+    scope = randomUUID();
+    started = [];
     fund(chain, 50);
   });
   afterEach(() => Promise.allSettled(started.map((each) => each.stop())));
@@ -129,10 +131,10 @@ describe("sequencers that share a log", () => {
   /** Pauses the leader of the first term, and waits until the standby has taken over. */
   async function depose(leader: Awaited<ReturnType<typeof node>>, standby: Running): Promise<void> {
     leader.leaseClock.pause();
-    await until(
-      "the standby takes over",
-      async () => (await expire(database.url, scope), standby.sequencer.state !== undefined),
-    );
+    await until("the standby takes over", async () => {
+      await expire(database.url, scope);
+      return standby.sequencer.state !== undefined;
+    });
   }
 
   /** Moves a process's clock ahead until `isDone`, in steps between which it reads layer 1's latest batch. */
@@ -183,7 +185,8 @@ describe("sequencers that share a log", () => {
     const visited = new Set<Ledger>();
     const noting = <Value>(read: (index: number) => Value) =>
       function (this: Ledger, index: number): Value {
-        return (visited.add(this), read.call(this, index));
+        visited.add(this);
+        return read.call(this, index);
       };
     Object.assign(Ledger.prototype, { bytes: noting(bytes), leaf: noting(leaf) });
     await depose(leader, standby).finally(() => Object.assign(Ledger.prototype, { bytes, leaf }));
@@ -323,7 +326,10 @@ describe("sequencers that share a log", () => {
     stuck.outage.isOn = true;
     await until("the standby notices the outage", () => hasFailed(stuck, "failover"));
     await leader.stop();
-    chain.work = () => new Promise((_, reject) => (fail = reject));
+    chain.work = () =>
+      new Promise((_, reject) => {
+        fail = reject;
+      });
     stuck.outage.isOn = false;
     await until("the standby's recovery reads layer 1", () => fail !== undefined);
     chain.work = work;
@@ -407,7 +413,9 @@ describe("sequencers that share a log", () => {
     const post = chain.post.bind(chain);
     started.push({ stop: () => store.close() });
     let resume = (): void => undefined;
-    const stopped = new Promise<void>((resolve) => (resume = resolve));
+    const stopped = new Promise<void>((resolve) => {
+      resume = resolve;
+    });
     chain.post = async (sealed, parent) => {
       await stopped;
       await lastAttempt(store, { chainId: 1n, sender: hexlify(chain.poster), key: "batch" });
@@ -455,7 +463,8 @@ describe("sequencers that share a log", () => {
   it("reports the lease while an invalid batch blocks its recovery, until the lease lapses", async () => {
     let now = 0;
     const leaseClock = new PausableClock().pause();
-    leaseClock.now = leaseClock.monotonic = () => now;
+    leaseClock.monotonic = () => now;
+    leaseClock.now = leaseClock.monotonic;
     const states = { latest: () => Promise.reject(retriableError("the batch is invalid")) };
     const running = await node({ states, logs: new PostgresLogStore(database.url, scope, leaseClock) });
     await until("the sequencer reports a failure", () => hasFailed(running, "sequencer"));
@@ -529,7 +538,9 @@ describe("sequencers that share a log", () => {
     let verified = (): void => undefined;
     const leader = await nodeAs("leader", { ...SLOW, verifying: () => verifying });
     await receiptOf(leader, payment(0n));
-    verifying = new Promise((resolve) => (verified = resolve));
+    verifying = new Promise((resolve) => {
+      verified = resolve;
+    });
     const status = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(1n)]));
     chain.held = status.then(() => undefined);
     const draining = leader.sequencer.drain(NEVER);

@@ -34,7 +34,9 @@ describe("the sequencer's log in PostgreSQL", () => {
   let scope: string;
   let cleanups: (() => unknown)[];
 
-  beforeEach(() => void ([scope, cleanups] = [randomUUID(), []]));
+  beforeEach(() => {
+    [scope, cleanups] = [randomUUID(), []];
+  });
   afterEach(async () => {
     for (const cleanup of cleanups.toReversed()) await cleanup();
   });
@@ -125,7 +127,9 @@ describe("the sequencer's log in PostgreSQL", () => {
       await until("a statement waits for the lock", async () => (await waiting()) > 0);
       const reading = standby.session.acquire().then(async () => textsOf(await openLog(standby.session)));
       let hasRead = false;
-      void reading.finally(() => (hasRead = true));
+      void reading.finally(() => {
+        hasRead = true;
+      });
       await until("the read finishes or waits for the lock too", async () => hasRead || (await waiting()) > 1);
       await client.query("rollback");
       return Promise.all([writing, reading]);
@@ -141,7 +145,9 @@ describe("the sequencer's log in PostgreSQL", () => {
       const server = connect(port, url.hostname).on("error", () => client.destroy());
       client.on("error", () => undefined).on("close", () => server.destroy());
       let losesResponse = false;
-      client.on("data", (data) => (losesResponse ||= data.includes("lost response") && losses.left-- > 0));
+      client.on("data", (data) => {
+        losesResponse ||= data.includes("lost response") && losses.left-- > 0;
+      });
       client.pipe(server);
       // The server has committed when it sends `ReadyForQuery`.
       server.on("data", (data) =>
@@ -258,7 +264,10 @@ describe("the sequencer's log in PostgreSQL", () => {
   it("reports a confirmed frame that the database has lost, in the leader and in a standby", async () => {
     const leader = await lead("a", "b");
     const standby = await begin();
-    const lose = async (): Promise<boolean> => (await query(`delete from sequencer_frames where ${LAST}`), true);
+    const lose = async (): Promise<boolean> => {
+      await query(`delete from sequencer_frames where ${LAST}`);
+      return true;
+    };
     expect(await reasonOf(textsOf(await openLog(standby.session), 0, lose))).to.equal("replaced");
     expect(await reasonOf(write(leader.log, "c"))).to.equal("frames_lost");
     for (const { store } of [leader, standby]) expect((await begin(store)).lost).to.have.lengthOf(1);
@@ -295,7 +304,10 @@ describe("the sequencer's log in PostgreSQL", () => {
     it(`makes a standby start again, and reports no loss, if the frames that it has read are ${how}`, async () => {
       const leader = await lead("a");
       const standby = await begin();
-      const follows = async (): Promise<boolean> => (await change(leader), true);
+      const follows = async (): Promise<boolean> => {
+        await change(leader);
+        return true;
+      };
       expect(await reasonOf(textsOf(await openLog(standby.session), 0, follows))).to.equal("replaced");
       const again = await begin(standby.store);
       expect([again.lost, await textsOf(await openLog(again.session))]).to.deep.equal([[], ["x", "y", "z"]]);

@@ -74,9 +74,9 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
               {name} <small>{schema.description}</small>
               <input
                 required={required}
-                onInput={({ currentTarget }) =>
-                  (values.value = { ...values.value, [name]: currentTarget.value.trim() })
-                }
+                onInput={({ currentTarget }) => {
+                  values.value = { ...values.value, [name]: currentTarget.value.trim() };
+                }}
               />
             </label>
           ))}

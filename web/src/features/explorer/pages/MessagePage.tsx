@@ -261,7 +261,9 @@ function Waiting({ message, diagnosis }: MessageProps) {
             <button
               key={each}
               aria-expanded={each === remedy}
-              onClick={() => (chosen.value = each === remedy ? undefined : each)}
+              onClick={() => {
+                chosen.value = each === remedy ? undefined : each;
+              }}
             >
               {REMEDIES[each]}
             </button>

@@ -52,7 +52,9 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
         error instanceof RangeError ? error.message : t("Its moves or rules failed to load. Reload the page."),
       )
       .then((found) => isShown && (game.value = found));
-    return () => void (isShown = false);
+    return () => {
+      isShown = false;
+    };
   }, [version]);
   if (game.value === undefined) return <p class="muted loading">{t("Loading…")}</p>;
   return typeof game.value === "string" ? (
@@ -76,7 +78,12 @@ function Frames(game: ToldGame) {
     <div class="two replay">
       <div>
         {info === undefined ? <code>{state}</code> : <BoardFrame board={info.manifest.board.cid} {...positions} />}
-        <ReplayControls history={frames} onShow={(index) => (chosen.value = index)} />
+        <ReplayControls
+          history={frames}
+          onShow={(index) => {
+            chosen.value = index;
+          }}
+        />
       </div>
       <div>
         <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>

@@ -38,8 +38,10 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
   const start = (trust: Trust): void => {
     running.current?.terminate();
     const began = performance.now();
-    const thread = (running.current = worker());
-    let state: Run = (run.value = { of: JSON.stringify(subject), findings: [] });
+    const thread = worker();
+    running.current = thread;
+    run.value = { of: JSON.stringify(subject), findings: [] };
+    let state: Run = run.value;
     const lasting = () => state.findings.filter(({ kind }) => kind !== "progress");
     const finish = (verdict: Verdict, reached = trust): void => {
       thread.terminate();
@@ -51,7 +53,10 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     };
     thread.onerror = () => finish({ kind: "unavailable", text: t("The verification code failed to load.") });
     thread.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
-      if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
+      if ("finding" in data) {
+        run.value = state = { ...state, findings: [...lasting(), data.finding] };
+        return;
+      }
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
       finish(data.verdict, data.trust);
     };

@@ -111,7 +111,10 @@ async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint
 /** Extends a hash chain with each leaf in turn, and returns the hash chain head after each one. */
 function accumulate(before: string, leaves: readonly string[]): string[] {
   let acc = before;
-  return leaves.map((leaf) => (acc = extend(acc, leaf)));
+  return leaves.map((leaf) => {
+    acc = extend(acc, leaf);
+    return acc;
+  });
 }
 
 function proveSent(

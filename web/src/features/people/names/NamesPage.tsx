@@ -38,7 +38,9 @@ function Names({ site }: { readonly site: Site }) {
   const settled = useSignal(typed.value);
   const text = typed.value;
   useEffect(() => {
-    const timer = setTimeout(() => (settled.value = text), TYPING_MS);
+    const timer = setTimeout(() => {
+      settled.value = text;
+    }, TYPING_MS);
     return () => clearTimeout(timer);
   }, [text]);
   const domain = useCachedQuery("free names", () => FREE_NAMES.domainOf(site)).value;
@@ -119,9 +121,11 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
   const done = t("{name} is yours", { name: shownName(name) });
   const take = async (): Promise<string> => takeFreeName(await requireAccount(), name).then(() => done);
   const buy = async (): Promise<string> => {
-    await buyName(await requireAccount(), label, () => (isWaiting.value = true)).finally(
-      () => (isWaiting.value = false),
-    );
+    await buyName(await requireAccount(), label, () => {
+      isWaiting.value = true;
+    }).finally(() => {
+      isWaiting.value = false;
+    });
     return done;
   };
   const isBegun = user !== undefined && domain === undefined && begunPurchase(user)?.label === label;

@@ -67,8 +67,12 @@ export function BoardFrame({ board, position, earlier, names, play, isBot = fals
       language: language(),
       play: async (move) => (latest.current.play === undefined ? "BUSY" : latest.current.play(move)),
       onSummary: (summary) => latest.current.onSummary?.(summary),
-      onLoad: () => (isLoaded.value = true),
-      onEscape: () => (hasEscaped.value = true),
+      onLoad: () => {
+        isLoaded.value = true;
+      },
+      onEscape: () => {
+        hasEscaped.value = true;
+      },
     });
     box.current?.append(frame);
     // Keep the connection open, so that a move that the board has already sent still arrives.

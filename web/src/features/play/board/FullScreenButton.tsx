@@ -13,7 +13,9 @@ const enter = (): void => void document.documentElement.requestFullscreen().catc
 export function FullScreenButton() {
   const isOn = useSignal(Boolean(document.fullscreenElement));
   useEffect(() => {
-    const update = (): void => void (isOn.value = Boolean(document.fullscreenElement));
+    const update = (): void => {
+      isOn.value = Boolean(document.fullscreenElement);
+    };
     document.addEventListener("fullscreenchange", update);
     update();
     return () => {

@@ -17,11 +17,16 @@ class BoardDownload {
   /** Starts the download unless it is running or complete. */
   start(): void {
     if (this.html.peek() !== undefined || this.running?.signal.aborted === false) return;
-    const running = (this.running = new AbortController());
+    const running = new AbortController();
+    this.running = running;
     this.hasFailed.value = false;
-    const advance = (fraction: number): void => void (this.fraction.value = Math.max(fraction, this.fraction.peek()));
+    const advance = (fraction: number): void => {
+      this.fraction.value = Math.max(fraction, this.fraction.peek());
+    };
     downloadBoard(this.cid, advance, running.signal).then(
-      (html) => (this.html.value = html),
+      (html) => {
+        this.html.value = html;
+      },
       () => {
         if (!running.signal.aborted) this.hasFailed.value = true;
         running.abort();
@@ -40,7 +45,10 @@ class BoardDownload {
 /** The last large board stays in memory, so that the lobby, the table, its bots and a rematch share one download. */
 let latest: BoardDownload | undefined;
 
-const downloadOf = (cid: string): BoardDownload => (latest = latest?.cid === cid ? latest : new BoardDownload(cid));
+const downloadOf = (cid: string): BoardDownload => {
+  latest = latest?.cid === cid ? latest : new BoardDownload(cid);
+  return latest;
+};
 
 /** Downloads a large board while the player waits for a table, because the clock runs as soon as the table opens. */
 export function PreloadBoard({ cid }: { readonly cid: string }) {
@@ -59,7 +67,9 @@ export function DownloadProgress({ cid, downloaded }: ProgressProps) {
   const download = useMemo(() => downloadOf(cid), [cid]);
   const html = download.html.value;
   useEffect(() => download.retain(), [download]);
-  useEffect(() => void (downloaded.value = html && { cid, html }), [html]);
+  useEffect(() => {
+    downloaded.value = html && { cid, html };
+  }, [html]);
   const percent = Math.floor(100 * download.fraction.value);
   return download.hasFailed.value ? (
     <p class="board-loading">

@@ -49,7 +49,9 @@ const positionOf = ({ states, moves, score }: Run): Position => ({
 function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(): void }) {
   const started = useSignal<Started | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
-  const fail = (error: unknown): void => void (problem.value = describe(error));
+  const fail = (error: unknown): void => {
+    problem.value = describe(error);
+  };
   useEffect(() => {
     // The seed is read for each attempt, because the day may have changed since the page was opened.
     Promise.all([ask<Leaderboard>(server, `${DAILY_PATH}/${newest.id}`), createRulesEvm()])
@@ -64,7 +66,8 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
     if (!current || problem.peek() || (nonce ?? current.run.moves.length) !== current.run.moves.length) return "BUSY";
     try {
       if (!current.run.play(hexToBytes(move))) return "ILLEGAL";
-      return void (started.value = { ...current });
+      started.value = { ...current };
+      return;
     } catch (error) {
       fail(error);
       return "ILLEGAL";

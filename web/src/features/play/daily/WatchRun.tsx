@@ -86,7 +86,9 @@ export function WatchRun(props: WatchProps) {
             autoplays
             history={history}
             stepMs={game.manifest.replayMoveMs}
-            onShow={(at) => (shown.value = at)}
+            onShow={(at) => {
+              shown.value = at;
+            }}
           />
         </div>
       )}

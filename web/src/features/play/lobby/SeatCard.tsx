@@ -131,7 +131,14 @@ const Pills = ({ label, value, selected = value.value, of }: PillsProps) => (
     <small>{label}</small>
     {of.map(([each, text]) => (
       <label key={each}>
-        <input type="radio" name={label} checked={each === selected} onChange={() => (value.value = each)} />
+        <input
+          type="radio"
+          name={label}
+          checked={each === selected}
+          onChange={() => {
+            value.value = each;
+          }}
+        />
         <span key={text}>{text}</span>
       </label>
     ))}

@@ -34,8 +34,9 @@ export function Practice({ game, back, level }: PracticeProps) {
   const isSample = game.path !== `${game.id}`;
   const first = isSample ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
   const round = useSignal({ count: 0, level: first });
-  const again = (next: BotLevel | undefined): void =>
-    void (round.value = { count: round.value.count + 1, level: next });
+  const again = (next: BotLevel | undefined): void => {
+    round.value = { count: round.value.count + 1, level: next };
+  };
   return <Round key={round.value.count} {...{ game, back, again }} level={round.value.level} />;
 }
 
@@ -56,7 +57,9 @@ interface LocalGame {
 /** Runs one game on a local table. If `level` is given, it also plays every seat but the first. */
 function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, level: BotLevel | undefined): LocalGame {
   const game = useSignal<LocalGame>({});
-  const update = (changes: LocalGame): void => void (game.value = { ...game.peek(), ...changes });
+  const update = (changes: LocalGame): void => {
+    game.value = { ...game.peek(), ...changes };
+  };
   const fail = (): void => update({ hasFailed: true });
   useEffect(() => {
     const start = async (): Promise<void> => {
@@ -77,7 +80,9 @@ function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, lev
       if (move !== undefined && isCurrent) await table.play(at + 1, move);
     };
     Promise.all(positions?.slice(1).map(play) ?? []).catch(fail);
-    return () => void (isCurrent = false);
+    return () => {
+      isCurrent = false;
+    };
   }, [table, positions]);
   return game.value;
 }

@@ -39,7 +39,11 @@ export function ReplayControls({ history, autoplays = false, stepMs = STEP_MS, o
   const isPlaying = isStarted.value && at < last;
   useLayoutEffect(() => onShow(steps[at] ?? 0), [steps[at]]);
   useEffect(() => {
-    const timer = isPlaying ? setTimeout(() => (chosen.value = at + 1), stepMs) : undefined;
+    const timer = isPlaying
+      ? setTimeout(() => {
+          chosen.value = at + 1;
+        }, stepMs)
+      : undefined;
     return () => clearTimeout(timer);
   }, [isPlaying, at]);
   const go = (step: number, plays = false): void => {

@@ -67,7 +67,9 @@ export function Stage(props: StageProps) {
   const loads = useSignal(0);
   const view = useSignal<"result" | "board" | "replay">("result");
   const replayed = useSignal<ReturnType<typeof positionsAt> | undefined>(undefined);
-  const show = (next: typeof view.value): void => void ([view.value, replayed.value] = [next, undefined]);
+  const show = (next: typeof view.value): void => {
+    [view.value, replayed.value] = [next, undefined];
+  };
   const ended = isShown &&
     position?.shares && {
       game,
@@ -106,7 +108,13 @@ export function Stage(props: StageProps) {
       {ended ? (
         <div class="table-status" hidden={isCovered}>
           {view.value === "replay" && record !== undefined && (
-            <Replay {...{ record, seat }} seats={players.length} onShow={(shown) => (replayed.value = shown)} />
+            <Replay
+              {...{ record, seat }}
+              seats={players.length}
+              onShow={(shown) => {
+                replayed.value = shown;
+              }}
+            />
           )}
           {view.value === "board" && <p>{t("Game over")}</p>}
           {!isCovered && <ResultButton onClick={() => show("result")} />}
@@ -123,7 +131,9 @@ export function Stage(props: StageProps) {
 
 function Bar({ game, back, badge, clock, reload }: StageProps & { reload(): void }) {
   const { name } = localize(game.manifest);
-  useEffect(() => void (document.title = `${name} · COS GameNet`), [name]);
+  useEffect(() => {
+    document.title = `${name} · COS GameNet`;
+  }, [name]);
   return (
     <div class="table-bar">
       <a href={back} aria-label={t("Back")}>

@@ -150,7 +150,9 @@ function useScene(name: string) {
     const held = await lockSeat(`table-${requireNetwork().id}-${tableName(found.session)}`, takeOver);
     if (!isShown.current) return held?.release();
     lock.current = held;
-    void held?.lost.then(() => (scene.value = { ...found, kind: "elsewhere" }));
+    void held?.lost.then(() => {
+      scene.value = { ...found, kind: "elsewhere" };
+    });
     scene.value = { ...found, kind: held === undefined ? "elsewhere" : "live" };
   };
   const refresh = async (): Promise<void> => {

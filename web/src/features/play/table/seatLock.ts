@@ -13,7 +13,9 @@ export async function lockSeat(name: string, takeOver = false): Promise<SeatLock
   return new Promise((resolve) => {
     let release = (): void => undefined;
     let lose = (): void => undefined;
-    const lost = new Promise<void>((done) => (lose = done));
+    const lost = new Promise<void>((done) => {
+      lose = done;
+    });
     const held = navigator.locks.request(name, takeOver ? { steal: true } : { ifAvailable: true }, (lock) => {
       if (lock === null) return resolve(undefined);
       return new Promise<void>((done) => {

@@ -42,16 +42,23 @@ export function useEnding(position: Position | undefined) {
   const { scores, animationMs = 0 } = summary.value;
   useEffect(() => {
     // A player's own last move is shown before it is confirmed, so an ending can be taken back.
-    if (endedAt.current === undefined) return void (hasWaited.value = false);
+    if (endedAt.current === undefined) {
+      hasWaited.value = false;
+      return;
+    }
     const left = endedAt.current + Math.max(LAST_MOVE_MS, animationMs) - performance.now();
-    const timer = setTimeout(() => (hasWaited.value = true), left);
+    const timer = setTimeout(() => {
+      hasWaited.value = true;
+    }, left);
     return () => clearTimeout(timer);
   }, [isOver, animationMs]);
   return {
     isShown: isOver && (hasWaited.value || !hasRun.current),
     isFresh: hasRun.current,
     scores: scores?.length === position?.seats ? scores : undefined,
-    onSummary: (next: GameSummary): void => void (summary.value = next),
+    onSummary: (next: GameSummary): void => {
+      summary.value = next;
+    },
   };
 }
 

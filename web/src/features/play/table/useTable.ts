@@ -66,7 +66,9 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
         rules,
         store,
         forcing,
-        onView: (now) => (view.value = now),
+        onView: (now) => {
+          view.value = now;
+        },
       });
       table.current = own;
       // Poll immediately when the device wakes up or comes back online.
@@ -76,7 +78,9 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
       const following = own.follow(signal, server);
       await following.finally(subscribeTable(own, session));
     };
-    follow().catch((error: unknown) => (problem.value = formatError(error)));
+    follow().catch((error: unknown) => {
+      problem.value = formatError(error);
+    });
     return () => closed.abort();
   }, [session.opening]);
   return { table: table.current, view: view.value, problem: problem.value };

@@ -97,7 +97,12 @@ function Bridge({ user }: AccountProps) {
     <div class="column">
       <div class="pair way">
         <SelectField label={t("From")} value={from} options={optionsOf(ways.map((way) => way.from))} />
-        <button aria-label={t("Switch direction")} onClick={() => ([from.value, to.value] = [to.value, from.value])}>
+        <button
+          aria-label={t("Switch direction")}
+          onClick={() => {
+            [from.value, to.value] = [to.value, from.value];
+          }}
+        >
           <Icon name="swap" />
         </button>
         <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />

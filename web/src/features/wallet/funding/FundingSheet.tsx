@@ -39,7 +39,12 @@ export async function fund(user: ConnectedAccount, shortfall: Shortfall): Promis
     const choose = (plan: Plan): void => {
       if (outcome !== undefined) return;
       status.value = t("Sending…");
-      outcome = plan.run({ signal: closed.signal, report: (text) => (status.value = text) });
+      outcome = plan.run({
+        signal: closed.signal,
+        report: (text) => {
+          status.value = text;
+        },
+      });
       outcome.then(done, done);
     };
     return <Content {...{ user, shortfall, choices, status, choose }} leave={done} />;

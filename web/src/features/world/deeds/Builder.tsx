@@ -30,8 +30,13 @@ export function Builder({ world, onEnd }: BuilderProps) {
   const problem = useSignal<string | undefined>(undefined);
   useEffect(() => {
     const opening = Draft.open(world, requireNetwork().id).then(
-      (opened) => (draft.value = opened),
-      (error: unknown) => void (problem.value = asContentError(error).message),
+      (opened) => {
+        draft.value = opened;
+        return draft.value;
+      },
+      (error: unknown) => {
+        problem.value = asContentError(error).message;
+      },
     );
     return () => void opening.then(() => draft.value?.close());
   }, []);
@@ -41,9 +46,9 @@ export function Builder({ world, onEnd }: BuilderProps) {
         <Failure problem={problem.value} />
         <button onClick={onEnd}>{t("Later")}</button>
         <button
-          onClick={async () =>
-            ([draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined])
-          }
+          onClick={async () => {
+            [draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined];
+          }}
         >
           {t("Start with an empty parcel")}
         </button>
@@ -99,7 +104,9 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
           placeholder={t("Place name")}
           maxLength={SCENE_LIMITS.name}
           value={name.value}
-          onInput={({ currentTarget }) => (name.value = currentTarget.value)}
+          onInput={({ currentTarget }) => {
+            name.value = currentTarget.value;
+          }}
         />
         <button onClick={onEnd}>{t("Later")}</button>
         <button onClick={() => draft.discard().then(onEnd)}>{t("Discard")}</button>
@@ -154,7 +161,9 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
       <select
         aria-label={t("Selected object")}
         value={at ?? ""}
-        onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
+        onChange={({ currentTarget }) => {
+          chosen.value = Number(currentTarget.value);
+        }}
       >
         <option value="" disabled>
           {t("Selected object")}

@@ -41,9 +41,9 @@ export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
     });
   };
   useEffect(() => {
-    void Promise.all(NAMES.map((name) => pictureOf(readModels([{ bytes: KIT[name] }], PARCEL)))).then(
-      (all) => (pictures.value = all),
-    );
+    void Promise.all(NAMES.map((name) => pictureOf(readModels([{ bytes: KIT[name] }], PARCEL)))).then((all) => {
+      pictures.value = all;
+    });
     const ended = new AbortController();
     const drop = (event: DragEvent): void => {
       event.preventDefault();

@@ -164,7 +164,8 @@ export class Draft {
     }
     const built = await readScene(scene, this.world.land.load);
     if (!this.isOpen) return;
-    [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];
+    this.scene.value = scene;
+    this.world.draft.value = { cell: this.cell, ...built };
     const used = new Set(scene.models.map(fileKey));
     // If storage is unavailable, as in some private windows, the draft lasts only until the page is closed.
     await set(this.name, {
@@ -200,6 +201,7 @@ export class Draft {
   }
 
   close(): void {
-    [this.isOpen, this.world.draft.value] = [false, undefined];
+    this.isOpen = false;
+    this.world.draft.value = undefined;
   }
 }

@@ -102,7 +102,13 @@ function Listed(props: AccountProps & { readonly file: Storage["files"][number];
       {props.isOpen || isAsked.value ? (
         <FileServers user={props.user} file={{ cid, size }} />
       ) : (
-        <button onClick={() => (isAsked.value = true)}>{t("Show servers")}</button>
+        <button
+          onClick={() => {
+            isAsked.value = true;
+          }}
+        >
+          {t("Show servers")}
+        </button>
       )}
       <p class="links">
         <a href={`/complaints?subject=${cid}`}>{t("File a complaint")}</a>

@@ -59,7 +59,9 @@ export class Land {
   private applied = 0;
   private onLoaded = (): void => undefined;
   /** Resolves once the first parcel has loaded, or once it is known that there is nothing to load nearby. */
-  readonly firstLoaded = new Promise<void>((resolve) => (this.onLoaded = resolve));
+  readonly firstLoaded = new Promise<void>((resolve) => {
+    this.onLoaded = resolve;
+  });
 
   constructor(
     readonly origins: readonly string[],
@@ -101,7 +103,8 @@ export class Land {
     for (const key of this.files.keys()) {
       if (![...this.wanted.values()].some(({ uses }) => uses.has(key))) this.files.delete(key);
     }
-    [this.grid.value, this.contents.value] = [grid, contents];
+    this.grid.value = grid;
+    this.contents.value = contents;
     if (this.wanted.size === 0) this.onLoaded();
     this.loadNext();
   }

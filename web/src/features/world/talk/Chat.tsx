@@ -28,7 +28,13 @@ export function ControlsHint() {
       {matchMedia("(pointer: coarse)").matches
         ? t("Tap the ground to walk. Drag to look around.")
         : t("Walk with the arrow keys or WASD, or tap the ground. Drag to look around.")}{" "}
-      <button onClick={() => (isShown.value = false)}>{t("Got it")}</button>
+      <button
+        onClick={() => {
+          isShown.value = false;
+        }}
+      >
+        {t("Got it")}
+      </button>
     </p>
   );
 }
@@ -70,7 +76,9 @@ export function ChatForm({ talk }: { readonly talk: Conversation }) {
         maxLength={MAX_CHAT_LENGTH}
         enterKeyHint="send"
         value={typed.value}
-        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+        onInput={({ currentTarget }) => {
+          typed.value = currentTarget.value;
+        }}
       />
       <button>{t("Say")}</button>
     </form>

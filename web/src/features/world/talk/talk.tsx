@@ -99,7 +99,9 @@ export class Talk {
       alias: this.alias,
       onNear: (visitors) => this.makeRoom((this.others.value = visitors)),
       onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
-      onState: (isConnected) => (this.isConnected.value = isConnected),
+      onState: (isConnected) => {
+        this.isConnected.value = isConnected;
+      },
     });
     const { visit, shown, others, dressed } = this;
     this.ends = [
@@ -158,7 +160,9 @@ export class Talk {
     const name = key === this.visit.key ? t("Me") : nameOf(speaker);
     const line = { key, name, text };
     this.lines.value = [...this.lines.peek(), line].slice(-MAX_LINES);
-    setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
+    setTimeout(() => {
+      this.lines.value = this.lines.peek().filter((each) => each !== line);
+    }, LINE_MS);
   }
 
   private looksOf(visitor: Omit<Visitor, "pose">) {
@@ -188,7 +192,10 @@ export class Talk {
       .then(async (uri = "") => settle({ parts: (await readWearable(this.world.land, uri))?.parts }))
       .then(
         () => (isOwn ? 0 : LOOK_UP_MS),
-        () => (settle({ wears: "" }), LOOK_UP_MS),
+        () => {
+          settle({ wears: "" });
+          return LOOK_UP_MS;
+        },
       )
       .then((pause) => setTimeout(() => settle({ loading: false }), pause));
     return undefined;

@@ -69,7 +69,13 @@ export class Controls {
     canvas.addEventListener("pointerdown", down, options);
     canvas.addEventListener("pointermove", move, options);
     canvas.addEventListener("pointerup", up, options);
-    canvas.addEventListener("pointercancel", () => (finger = undefined), options);
+    canvas.addEventListener(
+      "pointercancel",
+      () => {
+        finger = undefined;
+      },
+      options,
+    );
   }
 
   get isPressed(): boolean {

@@ -47,7 +47,10 @@ export class Figure extends Group {
     free(before?.object);
     const object = value === undefined ? undefined : make(value);
     // Avatars cast no shadows, because the shadow map is updated only when the parcels change.
-    object?.traverse((each) => (each.castShadow = false));
+    object?.traverse((each) => {
+      each.castShadow = false;
+      return each.castShadow;
+    });
     if (object) this.add(object);
     this.worn.set(slot, { value, object });
     this.onChange();

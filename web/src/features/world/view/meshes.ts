@@ -42,7 +42,9 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
     group.add(Object.assign(new Mesh(geometry, material), { castShadow: opacity === 1, receiveShadow: true }));
     if (image === undefined) continue;
     let isFreed = false;
-    material.addEventListener("dispose", () => (isFreed = true));
+    material.addEventListener("dispose", () => {
+      isFreed = true;
+    });
     const texture = textures.get(image) ?? textureOf(image).catch(() => undefined);
     textures.set(image, texture);
     void texture.then((map) => {

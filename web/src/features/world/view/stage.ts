@@ -100,7 +100,8 @@ function hasGpu(): boolean {
     probe.getExtension("WEBGL_debug_renderer_info")?.UNMASKED_RENDERER_WEBGL ?? probe.RENDERER,
   );
   probe?.getExtension("WEBGL_lose_context")?.loseContext();
-  return (isAccelerated = probe !== null && !/swiftshader|llvmpipe/i.test(`${name}`));
+  isAccelerated = probe !== null && !/swiftshader|llvmpipe/i.test(`${name}`);
+  return isAccelerated;
 }
 
 function skyOf({ zenith, sky, haze }: typeof DAY): Mesh {

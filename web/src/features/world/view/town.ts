@@ -85,7 +85,8 @@ export class Town {
 
   arriveAt(cell: Cell, east?: number): void {
     this.walker.arriveAt(cell, east);
-    [this.controls.yaw, this.goal] = [0, undefined];
+    this.controls.yaw = 0;
+    this.goal = undefined;
     this.moved();
     this.recentre();
   }
@@ -130,7 +131,8 @@ export class Town {
 
   build(workshop: Workshop | undefined): void {
     const cell = (workshop ?? this.workshop)?.cell;
-    [this.workshop, this.controls.pitch] = [workshop, workshop ? 0.75 : 0.16];
+    this.workshop = workshop;
+    this.controls.pitch = workshop ? 0.75 : 0.16;
     // Move the avatar to the street, because a new wall could be placed at its position.
     if (cell) this.arriveAt(cell);
   }
@@ -153,7 +155,8 @@ export class Town {
       this.lastFrame = performance.now();
       this.stage.renderer.setAnimationLoop(() => this.frame(performance.now()));
     }
-    [this.isStale, this.awake] = [true, TRAILING_FRAMES];
+    this.isStale = true;
+    this.awake = TRAILING_FRAMES;
   }
 
   private recentre(): void {
@@ -190,7 +193,10 @@ export class Town {
       this.goal?.clone().sub(this.walker.position).setY(0).clampLength(0, metres) ??
       new Vector3(direction.x, 0, direction.y).applyAxisAngle(UP, yaw).multiplyScalar(metres);
     const before = keyOf(cellAt(this.walker.position));
-    if (!this.walker.step(step)) return void (this.goal = undefined);
+    if (!this.walker.step(step)) {
+      this.goal = undefined;
+      return;
+    }
     this.moved();
     if (keyOf(cellAt(this.walker.position)) !== before) this.recentre();
   }

@@ -19,7 +19,8 @@ export class Watchdog {
    * slow frame.
    */
   reset(): void {
-    [this.drawnAt, this.slow] = [undefined, 0];
+    this.drawnAt = undefined;
+    this.slow = 0;
   }
 
   /** Call this at the start of each animation frame. Returns true if the last two rendered frames were both slow. */

@@ -10,7 +10,9 @@ describe("KZG in threads", () => {
   const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed: new Uint8Array(32).fill(4) }]) as [Uint8Array];
   let kzg: BlobKzg;
 
-  before(() => (kzg = createKzg()));
+  before(() => {
+    kzg = createKzg();
+  });
   after(() => threads.close());
 
   it("goes on after bytes that are no blob", async () => {
