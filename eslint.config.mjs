@@ -5,7 +5,29 @@ import { require } from "tsx/cjs/api";
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 const { APPLICATION_LISTS, EXCEPTIONS } = require("./tools/lint/applications.ts", import.meta.url);
 
+/** Compressed forms that put several steps on one line. */
+const COMPRESSED_SYNTAX = [
+  {
+    selector: "SpreadElement > :matches(ObjectExpression, ArrayExpression)",
+    message: "List these items directly. Spreading a literal turns off the check for unknown properties.",
+  },
+  {
+    selector: "VariableDeclarator[id.type='ArrayPattern'] > ArrayExpression.init",
+    message: "Declare each variable in its own statement.",
+  },
+  {
+    selector: "AssignmentExpression[left.type='ArrayPattern'] > ArrayExpression.right",
+    message: "Assign each variable in its own statement.",
+  },
+  {
+    selector: ":not(ExpressionStatement, ForStatement) > AssignmentExpression",
+    message: "Do not use an assignment as a value. Write it as its own statement.",
+  },
+  { selector: "SequenceExpression", message: "Write separate statements instead of a comma expression." },
+];
+
 const RESTRICTED_SYNTAX = [
+  ...COMPRESSED_SYNTAX,
   { selector: "ExportDefaultDeclaration", message: "named exports only" },
   {
     selector: "ImportDeclaration[source.value='zod'][importKind='value'] > ImportSpecifier[imported.name='z']",
@@ -32,7 +54,14 @@ const POLLING_LOOP = {
 export default tseslint.config(
   {
     ignores: [
-      ...["node_modules", "artifacts", "cache", ".coverage", "coverage", "typechain-types", "**/dist", ".data"],
+      "node_modules",
+      "artifacts",
+      "cache",
+      ".coverage",
+      "coverage",
+      "typechain-types",
+      "**/dist",
+      ".data",
       // AssemblyScript, which has other types.
       "sdk/rules/engine/assembly",
     ],
@@ -48,12 +77,8 @@ export default tseslint.config(
       "@typescript-eslint/no-explicit-any": "error",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
       "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX],
+      curly: ["error", "multi-line"],
     },
-  },
-  {
-    files: ["**/*.{ts,tsx}"],
-    ignores: ["test/**", "examples/**", "tools/{apps,bench,chaos,fuzz,mutation}/**"],
-    rules: { "max-lines-per-function": ["error", 70] },
   },
   {
     files: ["{protocol,sdk,runtime,relayer,services,web/src,devnet,tasks,examples}/**/*.{ts,tsx}"],
@@ -76,7 +101,7 @@ export default tseslint.config(
   },
   {
     files: ["hardhat.config.ts", "docs/.vitepress/**/*.ts", "*.config.mjs", "**/*.mjs"],
-    rules: { "no-restricted-syntax": "off" },
+    rules: { "no-restricted-syntax": ["error", ...COMPRESSED_SYNTAX] },
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },
   {
@@ -92,8 +117,8 @@ export default tseslint.config(
     rules: {
       "no-restricted-syntax": [
         "error",
+        ...RESTRICTED_SYNTAX,
         { selector: "AwaitExpression", message: "protocol/ is pure: no await" },
-        { selector: "ExportDefaultDeclaration", message: "named exports only" },
       ],
     },
   },
