@@ -122,7 +122,8 @@ const Figure = ({ label, value }: Readonly<Record<"label" | "value", string>>) =
   </div>
 );
 
-let [before, last]: (PuttView | undefined)[] = [];
+let before: PuttView | undefined;
+let last: PuttView | undefined;
 connect((table) => {
   const view = readPutt(table.state);
   if (view.moves !== last?.moves) before = view.moves - 1 === last?.moves ? last : undefined;

@@ -29,7 +29,7 @@ function SignIn({ done }: { readonly done: () => void }) {
   const step = useSignal<Step>("question");
   // Close the sheet once an account is signed in, even if that happened in another tab.
   useSignalEffect(() => void (remembered.value && done()));
-  if (step.value === "question")
+  if (step.value === "question") {
     return (
       <Question
         go={(next) => {
@@ -37,6 +37,7 @@ function SignIn({ done }: { readonly done: () => void }) {
         }}
       />
     );
+  }
   return step.value === "known words" ? <KnownWords /> : <NewWords />;
 }
 

@@ -52,7 +52,8 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
   return {
     ...((id === undefined || id === "test") && { hasNoWindow: true }),
     async request(request) {
-      const response = await (opened ??= await open()).request(request);
+      opened ??= await open();
+      const response = await opened.request(request);
       const isLocked = request.method === "eth_accounts" && (response as readonly string[]).length === 0;
       return isLocked ? opened.request({ method: "eth_requestAccounts", params: [] }) : response;
     },

@@ -13,7 +13,8 @@ import { showSheet } from "../ui/Sheet";
 export async function requireWagerAllowed(account: string, stake: bigint): Promise<void> {
   const network = requireNetwork();
   if (!allowsWager(network, stake)) throw new ServerError("WAGERS_DISABLED");
-  const [age = 0, key] = [network.wagers?.minimumAge, `confirmed age ${account.toLowerCase()}`];
+  const age = network.wagers?.minimumAge ?? 0;
+  const key = `confirmed age ${account.toLowerCase()}`;
   if (stake === 0n || Number(localStorage.getItem(key)) >= age) return;
   await showSheet(t("Confirm your age"), (done) => (
     <div class="stack">

@@ -64,7 +64,6 @@ export function AccountBar() {
       ({ signIn }) => signIn().catch(() => undefined),
       () => {
         hasFailed.value = true;
-        return hasFailed.value;
       },
     );
   // Browsers do not retry a failed module import, so after a failure the button reloads the page.

@@ -41,12 +41,16 @@ export function onChange(topic: string, listener: Listener): () => void {
 
 function subscribe(): void {
   const topics = JSON.stringify([...new Set([...listeners].map(({ topic }) => topic))].slice(-MAX_TOPICS));
-  if (socket?.readyState === WebSocket.OPEN && topics !== subscribed) socket.send((subscribed = topics));
+  if (socket?.readyState !== WebSocket.OPEN || topics === subscribed) return;
+  subscribed = topics;
+  socket.send(topics);
 }
 
 /** Keeps the network configuration up to date and the change stream connected, for as long as the page is open. */
 export async function followSite(): Promise<void> {
-  for (let [failures, hasMissed] = [0, false]; ;) {
+  let failures = 0;
+  let hasMissed = false;
+  for (;;) {
     isUnavailable.value = await refreshNetwork().then(
       () => false,
       () => true,

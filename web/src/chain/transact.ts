@@ -165,7 +165,13 @@ export async function reviewSteps(user: ConnectedAccount, terms: Review): Promis
 /** Returns a copy of the connected account that skips reviews until their gas exceeds `wei`, which the user has seen. */
 export function withinGas(user: ConnectedAccount, wei: bigint): ConnectedAccount {
   let left = wei;
-  return { ...user, review: async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? user.review(step) : undefined) };
+  return {
+    ...user,
+    review: async (step) => {
+      left -= step.gas?.wei ?? 0n;
+      return left < 0n ? user.review(step) : undefined;
+    },
+  };
 }
 
 const REPLACED = [

@@ -23,7 +23,11 @@ export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<P
   useEffect(() => {
     if (page.value !== undefined) return;
     load().then(
-      (Page) => loaded.set(load, (page.value = { Page })),
+      (Page) => {
+        const result = { Page };
+        page.value = result;
+        loaded.set(load, result);
+      },
       () => {
         page.value = "failed";
       },

@@ -12,7 +12,6 @@ const boundTo = (value: Signal<string>) => ({
   value: value.value,
   onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) => {
     value.value = currentTarget.value;
-    return value.value;
   },
 });
 

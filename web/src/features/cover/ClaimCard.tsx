@@ -77,7 +77,9 @@ function Evidence({ club, claim }: ClaimProps) {
     problem.value = undefined;
     if (chosen === undefined) return;
     hashFile(chosen).then(
-      (hashed) => chosen === file.value && (hash.value = hashed.hash),
+      (hashed) => {
+        if (chosen === file.value) hash.value = hashed.hash;
+      },
       (error: Error) => {
         problem.value = error.message;
       },

@@ -20,7 +20,9 @@ export function FileDrop() {
     // The result appears below the field, which may be far from where the file was dropped.
     field.current?.scrollIntoView({ block: "center" });
     hashFile(file).then(
-      (hashed) => latest.current === file && (dropped.value = hashed),
+      (hashed) => {
+        if (latest.current === file) dropped.value = hashed;
+      },
       (error: Error) => {
         problem.value = error.message;
       },

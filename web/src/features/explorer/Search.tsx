@@ -52,7 +52,6 @@ export function Search() {
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => {
       typed.value = text;
-      return typed.value;
     }, ms);
   };
   // A replay's board is removed while a text field is shown, so the field is hidden there until it is needed.

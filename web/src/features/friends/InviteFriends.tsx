@@ -16,7 +16,6 @@ export function InviteFriends({ link }: { readonly link: string }) {
     const send = async () =>
       chat.send(conversation, link).then(() => {
         invited.value = [...invited.value, conversation];
-        return invited.value;
       });
     return invited.value.includes(conversation) ? (
       <small>{t("Invited")}</small>

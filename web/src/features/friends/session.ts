@@ -87,7 +87,9 @@ effect(() => {
       account,
       secret: hexToBytes(secret),
       seen: readSoFar().seen,
-      onChange: () => void (isEnded || (current.value = { chat })),
+      onChange: () => {
+        if (!isEnded) current.value = { chat };
+      },
       onLine: (from, text) => lineTakers.forEach((take) => take(from, text)),
     });
     current.value = { chat };

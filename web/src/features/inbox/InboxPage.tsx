@@ -35,7 +35,8 @@ function useUnsolicited(account: string) {
 }
 
 function Inbox({ user }: AccountProps) {
-  const [due, tables = []] = [dueEntries(), useStanding().value?.tables];
+  const due = dueEntries();
+  const tables = useStanding().value?.tables ?? [];
   const claims = useClaims({ user });
   const unsolicited = useUnsolicited(user.address.toLowerCase());
   const queries = [...claims.queries, unsolicited];

@@ -16,7 +16,8 @@ interface InventoryProps {
 
 /** Shows an owner's items on layer 2. Renders nothing if there are none. */
 export function Inventory({ owner, games, actions }: InventoryProps) {
-  const [listed = [], held = []] = [useGames().value, useItems(owner).value];
+  const listed = useGames().value ?? [];
+  const held = useItems(owner).value ?? [];
   const tiles = (games ?? listed).flatMap(catalogueOf).flatMap((catalogueItem) =>
     held
       .filter(({ id }) => id === catalogueItem.id)

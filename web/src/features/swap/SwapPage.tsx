@@ -45,7 +45,8 @@ function Swap({ user }: AccountProps) {
         <button
           aria-label={t("Switch direction")}
           onClick={() => {
-            [sold.value, bought.value] = [to.address, from.address];
+            sold.value = to.address;
+            bought.value = from.address;
           }}
         >
           <Icon name="swap" />

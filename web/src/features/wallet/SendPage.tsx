@@ -25,7 +25,8 @@ function Send({ user }: AccountProps) {
   const held = places
     .flatMap(({ value }) => value?.rows ?? [])
     .filter((each) => withoutDust(each.amount, each) > 0n || each.key === chosen.value);
-  const asset = held.find(({ key }) => key === (chosen.value ||= held[0]?.key ?? ""));
+  if (held[0] !== undefined) chosen.value ||= held[0].key;
+  const asset = held.find(({ key }) => key === chosen.value);
   const options = held.map(({ key, symbol, place }) => [key, t("{symbol} on {place}", { symbol, place })] as const);
   if (asset === undefined) {
     return (

@@ -33,7 +33,9 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
   const grid = useSignal<Grid | undefined>(undefined);
   useEffect(() => {
     let isCurrent = true;
-    void readGrid(world.land.origins, here, GRID_RADIUS).then((read) => isCurrent && (grid.value = read ?? grid.value));
+    void readGrid(world.land.origins, here, GRID_RADIUS).then((read) => {
+      if (isCurrent) grid.value = read ?? grid.value;
+    });
     return () => {
       isCurrent = false;
     };

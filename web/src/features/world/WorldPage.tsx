@@ -84,7 +84,7 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
 function Actions({ world }: { readonly world: World }) {
   const isBuilding = useSignal(false);
   const seated = useSignal<TableSpot | undefined>(undefined);
-  if (isBuilding.value)
+  if (isBuilding.value) {
     return (
       <Lazy
         load={builder}
@@ -92,12 +92,12 @@ function Actions({ world }: { readonly world: World }) {
           world,
           onEnd: () => {
             isBuilding.value = false;
-            return isBuilding.value;
           },
         }}
       />
     );
-  if (seated.value)
+  }
+  if (seated.value) {
     return (
       <Lazy
         load={seat}
@@ -105,11 +105,11 @@ function Actions({ world }: { readonly world: World }) {
           spot: seated.value,
           onEnd: () => {
             seated.value = undefined;
-            return seated.value;
           },
         }}
       />
     );
+  }
   const here = world.land.here.value;
   const grid = world.land.grid.value;
   const parcel = grid?.get(keyOf(here));

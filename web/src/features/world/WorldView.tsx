@@ -96,7 +96,8 @@ const RETRY_MS = 10_000;
  */
 function open(world: World, canvas: HTMLCanvasElement): () => void {
   const { land, onMove, gameName } = world;
-  let [town, isOpen]: [Town | undefined, boolean] = [undefined, true];
+  let town: Town | undefined;
+  let isOpen = true;
   try {
     town = new Town(canvas, isNight(), { onMove, gameName, onOverload: (cell) => world.setHidden(cell, true) });
     town.arriveAt(land.here.value);

@@ -51,7 +51,9 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
       .catch((error: unknown) =>
         error instanceof RangeError ? error.message : t("Its moves or rules failed to load. Reload the page."),
       )
-      .then((found) => isShown && (game.value = found));
+      .then((found) => {
+        if (isShown) game.value = found;
+      });
     return () => {
       isShown = false;
     };

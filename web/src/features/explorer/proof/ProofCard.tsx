@@ -54,7 +54,8 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     thread.onerror = () => finish({ kind: "unavailable", text: t("The verification code failed to load.") });
     thread.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
       if ("finding" in data) {
-        run.value = state = { ...state, findings: [...lasting(), data.finding] };
+        state = { ...state, findings: [...lasting(), data.finding] };
+        run.value = state;
         return;
       }
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);

@@ -3,7 +3,7 @@ import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
 import { NAMES } from "../../../../../protocol/abi/names";
 import type { NameRequest, SponsorNames } from "../../../../../protocol/api/siteNetwork";
 import { nameCommitment, nameConsent } from "../../../../../protocol/apps/people/nameClaims";
-import { labelsOf, nodeOf } from "../../../../../protocol/apps/people/names";
+import { labelsOf, nodeOf } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
@@ -103,7 +103,9 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
   }
   await until(async () => {
     const [at, time] = await Promise.all([committedAt(secret), timeOf(site.home)]);
-    return (at !== 0n && time >= at + min) || (onWait(), false);
+    if (at !== 0n && time >= at + min) return true;
+    onWait();
+    return false;
   });
   await requireFree();
   const call = names.call("register", [label, address, secret]);

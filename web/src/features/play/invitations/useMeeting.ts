@@ -17,7 +17,9 @@ export function useMeeting(invitation: Invitation) {
   const activeAt = useRef(0);
   const hasStarted = useSignal(false);
   const ready = readiness.value?.id === id ? readiness.value : undefined;
-  const lapse = (): void => void (readiness.value?.id === id && (readiness.value = undefined));
+  const lapse = (): void => {
+    if (readiness.value?.id === id) readiness.value = undefined;
+  };
   useEffect(() => {
     const update = (): void => {
       // Timers stand still while a device sleeps.

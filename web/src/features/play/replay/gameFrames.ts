@@ -55,7 +55,8 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   const frames: Frame[] = [];
   let before: Uint8Array | undefined;
   const add = async (bytes: Uint8Array, event: IndexedEvent, seat: number | undefined): Promise<void> => {
-    const state = bytesToHex((before = bytes));
+    before = bytes;
+    const state = bytesToHex(bytes);
     const shares = await sharesOf(rules, state, seats.length);
     const turn = await rules.turn(bytes);
     frames.push({ state, event, seat, shares, turn });

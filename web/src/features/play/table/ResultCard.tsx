@@ -100,7 +100,9 @@ export function Share({ path, text }: { readonly path: string; readonly text: st
     outcome.value = "copied";
   };
   // Closing the share dialog is not a failure.
-  const fail = ({ name }: Error): void => void (name === "AbortError" || (outcome.value = "failed"));
+  const fail = ({ name }: Error): void => {
+    if (name !== "AbortError") outcome.value = "failed";
+  };
   return (
     <>
       <button aria-live="polite" onClick={() => share().catch(fail)}>

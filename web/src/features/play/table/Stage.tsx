@@ -68,7 +68,8 @@ export function Stage(props: StageProps) {
   const view = useSignal<"result" | "board" | "replay">("result");
   const replayed = useSignal<ReturnType<typeof positionsAt> | undefined>(undefined);
   const show = (next: typeof view.value): void => {
-    [view.value, replayed.value] = [next, undefined];
+    view.value = next;
+    replayed.value = undefined;
   };
   const ended = isShown &&
     position?.shares && {

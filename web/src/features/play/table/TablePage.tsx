@@ -157,7 +157,8 @@ function useScene(name: string) {
   };
   const refresh = async (): Promise<void> => {
     const found = await sceneOf(name);
-    return found.kind === "live" && found.playerAccount !== undefined ? enter(found) : void (scene.value = found);
+    if (found.kind === "live" && found.playerAccount !== undefined) return enter(found);
+    scene.value = found;
   };
   useEffect(() => {
     isShown.current = true;

@@ -18,7 +18,9 @@ const MARK = `● ${t("Your move")} · `;
 export function useTurnAlert(isDue: boolean, game: string): void {
   useEffect(() => {
     if (!isDue) return;
-    const mark = (): void => void (document.title.startsWith(MARK) || (document.title = MARK + document.title));
+    const mark = (): void => {
+      if (!document.title.startsWith(MARK)) document.title = MARK + document.title;
+    };
     const titles = new MutationObserver(mark);
     const timer = setTimeout(() => {
       mark();

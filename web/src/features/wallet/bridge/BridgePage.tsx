@@ -100,7 +100,9 @@ function Bridge({ user }: AccountProps) {
         <button
           aria-label={t("Switch direction")}
           onClick={() => {
-            [from.value, to.value] = [to.value, from.value];
+            const previousFrom = from.value;
+            from.value = to.value;
+            to.value = previousFrom;
           }}
         >
           <Icon name="swap" />

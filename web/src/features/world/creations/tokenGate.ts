@@ -1,4 +1,4 @@
-import type { Lock, Model } from "../../../../../protocol/apps/world/scene";
+import type { Lock, Model } from "../../../../../protocol/files/scene";
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { lockFile, unlockFile } from "../../../../../sdk/nostr/lock";
 import { RelayError } from "../../../../../sdk/nostr/relayError";
@@ -16,11 +16,9 @@ import { readCreation } from "./creations";
 import type { World } from "../world";
 import { assetsOf, buyCreation } from "../contracts";
 
-/**
- * Maximum number of key requests, and the delay between them. Retries are needed after a purchase, because the key
- * server's RPC node may be a block behind.
- */
+/** Maximum number of key requests. Right after a purchase, the key server's RPC node may be a block behind. */
 const ASKINGS = 8;
+/** The delay between key requests. */
 const PAUSE_MS = 2_000;
 
 const UNAVAILABLE = t("The key server is not responding. Try again later. You keep any ticket that you bought.");

@@ -1,6 +1,6 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { SCENE_LIMITS, type Model } from "../../../../../protocol/apps/world/scene";
+import { SCENE_LIMITS, type Model } from "../../../../../protocol/files/scene";
 import { requireAccount } from "../../../account/connectedAccount";
 import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
@@ -32,7 +32,6 @@ export function Builder({ world, onEnd }: BuilderProps) {
     const opening = Draft.open(world, requireNetwork().id).then(
       (opened) => {
         draft.value = opened;
-        return draft.value;
       },
       (error: unknown) => {
         problem.value = asContentError(error).message;
@@ -47,7 +46,8 @@ export function Builder({ world, onEnd }: BuilderProps) {
         <button onClick={onEnd}>{t("Later")}</button>
         <button
           onClick={async () => {
-            [draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined];
+            draft.value = await Draft.open(world, requireNetwork().id, true);
+            problem.value = undefined;
           }}
         >
           {t("Start with an empty parcel")}

@@ -112,10 +112,8 @@ function Looks({
     });
     return (await Promise.all(found)).flat();
   };
-  const [wearables = [], { account, wears }] = [
-    useCachedQuery(`wearables ${user?.address}`, read).value,
-    talk.shown.value,
-  ];
+  const wearables = useCachedQuery(`wearables ${user?.address}`, read).value ?? [];
+  const { account, wears } = talk.shown.value;
   const show = (id?: string) => async (): Promise<void> => {
     const signer = await requireAccount();
     await vouch(talk.visit, signer);

@@ -44,7 +44,10 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
     next = page.next;
   }
   let used = 0;
-  const files = listed.map((file) => ({ ...file, isBeyond: (used += spaceOf(file.size)) > space }));
+  const files = listed.map((file) => {
+    used += spaceOf(file.size);
+    return { ...file, isBeyond: used > space };
+  });
   return { space, used, files, isComplete: next === undefined };
 }
 

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { FileId } from "../../../../../protocol/files/cid";
-import { parseFile, sceneSchema, type Model } from "../../../../../protocol/apps/world/scene";
+import { parseFile, sceneSchema, type Model } from "../../../../../protocol/files/scene";
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { ContentError, asContentError } from "../models/contentError";
 import { around, distance, keyOf, readGrid, type Cell, type Grid } from "./grid";
@@ -93,7 +93,8 @@ export class Land {
     this.wanted.clear();
     for (const cell of around(here, SIGHT).sort((one, other) => distance(one, here) - distance(other, here))) {
       const key = keyOf(cell);
-      const [{ scene: file, isBlocked } = {}, known] = [grid.get(key), before.get(key)];
+      const { scene: file, isBlocked } = grid.get(key) ?? {};
+      const known = before.get(key);
       const shown = isBlocked ? { cell, problem: new ContentError("BLOCKED") } : file && this.contents.peek().get(key);
       if (shown) contents.set(key, shown);
       if (file === undefined || isBlocked) continue;

@@ -29,7 +29,8 @@ export interface Pen {
  */
 function lathe(outline: readonly (readonly [radius: number, y: number])[], sides: number): Point[] {
   const corner = (ring: number, side: number): Point => {
-    const [[radius, y] = [0, 0], angle] = [outline[ring], (Math.PI * (2 * side + 1)) / sides];
+    const [radius, y] = outline[ring] ?? [0, 0];
+    const angle = (Math.PI * (2 * side + 1)) / sides;
     return [radius * Math.sin(angle), y, radius * Math.cos(angle)];
   };
   return outline
@@ -104,7 +105,8 @@ function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8
     accessors: groups.map(([, corners]) => {
       const axes = [0, 1, 2].map((axis) => corners.filter((_, at) => at % 3 === axis));
       const [min, max] = [Math.min, Math.max].map((pick) => axes.map((values) => pick(...values)));
-      const byteOffset = 4 * ((before += corners.length) - corners.length);
+      const byteOffset = 4 * before;
+      before += corners.length;
       const shape = { componentType: 5126, type: "VEC3", min, max };
       return { bufferView: 0, byteOffset, count: corners.length / 3, ...shape };
     }),

@@ -78,7 +78,8 @@ async function companionsOf(json: GLTF.IGLTF, files: readonly File[]): Promise<J
   const drawn = materials.map(
     (each) => images[textures[each.pbrMetallicRoughness?.baseColorTexture?.index ?? -1]?.source ?? -1],
   );
-  const [found, missing]: [JSONDocument["resources"], string[]] = [{}, []];
+  const found: JSONDocument["resources"] = {};
+  const missing: string[] = [];
   for (const resource of [...buffers, ...drawn, ...images]) {
     const uri = resource?.uri;
     if (uri === undefined || uri.startsWith("data:") || uri in found) continue;

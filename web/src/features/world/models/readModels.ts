@@ -1,5 +1,5 @@
 import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
-import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/apps/world/scene";
+import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/files/scene";
 import { Glb, entry, natural, type Primitive } from "./glb";
 import { ContentError } from "./contentError";
 
@@ -102,7 +102,8 @@ class Reader {
   constructor(private readonly limits: Limits) {}
 
   spend(name: keyof Reader["spent"], amount: number): void {
-    if ((this.spent[name] += amount) > this.limits[name]) throw new ContentError(name, this.limits[name]);
+    this.spent[name] += amount;
+    if (this.spent[name] > this.limits[name]) throw new ContentError(name, this.limits[name]);
   }
 
   addNode(glb: Glb, index: number, parent: Matrix4): void {
@@ -176,7 +177,8 @@ class Reader {
         each.image === image && each.glows === glows && each.alphaMode === alphaMode && each.opacity === opacity,
     );
     if (part === undefined) {
-      this.parts.push((part = { position: [], normal: [], color: [], uv: [], image, glows, alphaMode, opacity }));
+      part = { position: [], normal: [], color: [], uv: [], image, glows, alphaMode, opacity };
+      this.parts.push(part);
     }
     return { part, tint: glows ? glow : numbers(baseColorFactor, 3) };
   }

@@ -1,5 +1,5 @@
 import { effect, signal, type ReadonlySignal } from "@preact/signals";
-import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import { bytesToHex } from "../../../../../protocol/hex";
 import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
@@ -16,8 +16,9 @@ import { ChatForm, ChatLog, ControlsHint, type Line } from "./Chat";
 import { readWearable } from "./wearable";
 import { accountText } from "../../../account/knownNames";
 
-/** Maximum number of chat lines on screen, and how long each stays visible. */
+/** Maximum number of chat lines on screen. */
 const MAX_LINES = 4;
+/** How long a chat line stays visible. */
 const LINE_MS = 30_000;
 /** Minimum interval between lookups of the same visitor's wearable, because the relay rate-limits these requests. */
 const LOOK_UP_MS = 15_000;
@@ -97,7 +98,10 @@ export class Talk {
     this.visit = joinRelay(relay, {
       server,
       alias: this.alias,
-      onNear: (visitors) => this.makeRoom((this.others.value = visitors)),
+      onNear: (visitors) => {
+        this.others.value = visitors;
+        this.makeRoom(visitors);
+      },
       onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
       onState: (isConnected) => {
         this.isConnected.value = isConnected;

@@ -49,7 +49,6 @@ export class Figure extends Group {
     // Avatars cast no shadows, because the shadow map is updated only when the parcels change.
     object?.traverse((each) => {
       each.castShadow = false;
-      return each.castShadow;
     });
     if (object) this.add(object);
     this.worn.set(slot, { value, object });

@@ -1,11 +1,12 @@
 import { Raycaster, Vector3, type Object3D } from "three";
-import { EDGE, PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { EDGE, PITCH_METRES } from "../../../../../protocol/files/scene";
 import { ARRIVAL, type Cell } from "../land/grid";
 
 export const UP = new Vector3(0, 1, 0);
 const DOWN = new Vector3(0, -1, 0);
-/** The maximum step height, and the distance that an avatar keeps from walls, in metres. */
+/** The maximum step height, in metres. */
 const KNEE = 0.5;
+/** The distance that an avatar keeps from walls, in metres. */
 const RADIUS = 0.4;
 const BORDER = (EDGE + 0.5) * PITCH_METRES;
 
