@@ -1,5 +1,8 @@
-# Example relayer configuration that documents every setting. To generate a short file with only the necessary
-# settings, run `npm run relayer -- init`.
+# Example relayer configuration that documents every setting of a validator. To generate a short file with only the
+# necessary settings, run `npm run relayer -- init`.
+#
+# A sequencer normally runs as part of a site, so its settings are in services/config.example.yaml. To run one in a
+# relayer instead, see docs/specification/relayer.md#sequencer-settings.
 #
 # Commented-out keys show their default values, or an example if the comment describes the default. Relative paths are
 # resolved against this file's directory. The relayer does not start if a key is unknown or a value is invalid.
@@ -23,9 +26,6 @@ roles:
   # bond. Requires `send` and `sender`, but not `signer`, so it can run on its own. Enabled by default for an attestor
   # that has the home chain, if `send` is true.
   # challenger: true
-  # Orders and executes layer 2 transactions, and posts them to layer 1 in batches. Requires `send` and `sender`. The
-  # sender account must be admitted as a sequencer and have paid the bond. `relayer doctor` checks both.
-  # sequencer: false
 
 # The relayer sends no transactions and spends no gas until this is true. A deliverer then takes turns with the other
 # validators to deliver messages, move standby validators into the active set, publish new signer sets (epochs), relay
@@ -97,9 +97,6 @@ chains:
     # minGasPriceGwei: 0.05
     # Maximum gas price in gwei. Transactions wait while the price is higher. Defaults to 5.
     maxGasPriceGwei: 3
-    # Maximum blob gas price in gwei, for a sequencer that posts blobs. Nodes replace a blob transaction only if its
-    # fees double, so the first attempt offers at most a quarter of this maximum and of `maxGasPriceGwei`.
-    # maxBlobGasPriceGwei: 5
     # Address on this chain that earns the fees for delivering this chain's messages to other chains. Defaults to the
     # sender account. Withdraw the fees from that account with `npx hardhat payouts --withdraw`.
     # payout: "0x…"
@@ -114,7 +111,7 @@ chains:
 # every other chain.
 # lanes: [[bsc, games]]
 
-# Settings of the layer 2 roles, which are the certifier, the challenger and the sequencer.
+# Settings of the layer 2 roles, such as the certifier and the challenger.
 # rollup:
 #   # Interval between polls of the rollup contract, in milliseconds.
 #   pollMs: 2000
@@ -138,75 +135,6 @@ chains:
 #   # Whether the challenger freezes the rollup as soon as the contract allows it, which is once the sequencer has been
 #   # overdue for a whole challenge period. Freezing is permanent, and lets all players withdraw on layer 1.
 #   freeze: true
-#   # Settings of the sequencer role.
-#   sequencer:
-#     # Directory of the write-ahead log. Each sequencer needs its own, on a durable disk. A second process that uses
-#     # the same directory does not start.
-#     directory: data/sequencer
-#     # PostgreSQL database that holds the log instead of the directory, so that other processes with this configuration
-#     # can stand by and take over. It also holds the relayer's store, unless `store.postgres` is set. Give it a database
-#     # and a role of its own, and a synchronous replica. See docs/concepts/high-availability.md.
-#     postgres: postgres://sequencer:password@host:5432/sequencer
-#     # The origin at which players reach the sequencer. The sequencer probes it every second, and suspends timeouts
-#     # while it is unreachable. Without it, players can lose on time while your reverse proxy is down.
-#     origin: https://layer2.example
-#     # How batch data is published, which is `calldata`, `blobs` (EIP-4844) or `cheapest`. Calldata stays available,
-#     # but BSC nodes delete blobs after about 18 days (BEP-336). `cheapest` compares both prices for each batch. It
-#     # uses calldata while batches are backed up, because BSC accepts blobs only in every fifth block.
-#     # If you use blobs, use the sender account for nothing else. Nodes reject an account's other transactions while
-#     # a blob transaction is pending, and the other way around.
-#     mode: calldata
-#     # A batch is sealed when it reaches its limit of `transactions`, `bytes` or `blobs`, or the age `ageMs`. While
-#     # two batches are waiting to be posted, the age limit is at least 15 seconds. `bytes` defaults to the largest
-#     # size that layer 1 accepts. `entries` is the maximum number of L1 queue entries in a batch. A BSC block holds at
-#     # most 6 blobs, with a target of 3.
-#     batch: { transactions: 4096, bytes: 400000, blobs: 3, entries: 512, ageMs: 15000 }
-#     # Maximum number and total size of the transactions that are waiting to be executed.
-#     mempool: { transactions: 20000, bytes: 8388608 }
-#     # Quotas divide the rollup's capacity, which is the execution time that layer 1's batch rate limit allows.
-#     # Transactions are free while less than half of the capacity is in use and posting has used less than `dailyGas`
-#     # gas that day. Beyond that, a transaction needs quota from staked COS or from a sponsored game.
-#     # See docs/specification/sequencer.md#quotas.
-#     quotas:
-#       # Percentage of the capacity that one signer, and one IP address, can use without a stake of their own.
-#       # One client can use half of its address's share.
-#       signerPercent: 2
-#       ipPercent: 25
-#       # Unused quota accumulates for up to this many seconds.
-#       burstSeconds: 10
-#       dailyGas: 10000000000
-#       # IDs of the games that you sponsor, which share a quarter of the capacity. Empty by default.
-#       sponsored: [1]
-#     # Maximum wager at a fast table, for each asset (0 is BNB), in whole tokens with 18 decimals. A fast table allows
-#     # less than an hour per move, so its players must trust this sequencer with their wagers. Assets that are not
-#     # listed cannot be wagered at fast tables.
-#     fastStakes: [{ asset: 0, stake: 0.01 }]
-#     # Set to false to seat players only at free tables. Games that have already started are played to their end.
-#     wagers: true
-#     # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
-#     # address. All clients at one address may send four times as many. This limit is checked first.
-#     perClient: 500
-#     # Maximum number of WebSockets of seated players. Further players send their moves over HTTP.
-#     seatSockets: 4000
-#     # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
-#     # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
-#     gasMarginPercent: 50
-#     # Number of threads that recover the signers of transactions.
-#     threads: 2
-#     # Number of threads that compute KZG proofs for blobs. On a platform without the native KZG library, a blob takes
-#     # one or two seconds, so one thread handles about 500 transactions per second.
-#     kzgThreads: 1
-#     # Number of receipts to keep in memory.
-#     receipts: 200000
-#     # Maximum number of batches that can wait to be posted. At this limit, new transactions are rejected with BUSY.
-#     maxUnposted: 64
-#     # Number of bytes written to the log between two checkpoints. A checkpoint saves the whole state, and execution
-#     # pauses until it is complete.
-#     checkpointBytes: 256000000
-#     # Set this to true for one start to confirm that no other sequencer with this key is running. The sequencer asks
-#     # for it if its log is empty, copied or restored, or lacks a batch that its key has posted. It then continues from
-#     # the latest batch on chain, and keeps the transactions in its own log. A process that becomes a standby ignores it.
-#     takeOver: false
 
 # Key that signs lane headers, signer rotations and batch certificates. Create it with `relayer keys new`. Without a
 # password file, the relayer prompts for the password. The environment variables RELAYER_SIGNER_PASSWORD_FILE and

@@ -1,8 +1,17 @@
 # Example site configuration that documents every setting. To generate a short file with only the necessary settings,
 # run `npm run site -- init`.
 #
+# The file has three parts: common settings, optional features and tuning. A section that has both common and tuning
+# keys lists its common keys first. Only `chains`, `sequencer` and `sponsor` are required.
+#
 # Commented-out keys show their default values, or an example if they start with "e.g.". Amounts are in BNB, not wei.
 # Relative paths are resolved against this file's directory.
+
+# ======================================================================================================================
+# Common settings
+#
+# Review these when you set up a site. See docs/guides/operate/host-site.md.
+# ======================================================================================================================
 
 # Name of the site in the web app. Defaults to the name of the home chain.
 # e.g. name: My arcade
@@ -13,9 +22,34 @@
 # `origin` is not enough. Without it, the site serves only its sample games.
 # See docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain.
 # e.g. filesOrigin: https://play-files.example
+
 # File with the secret that signs client tokens and seat tokens. It is created if it does not exist. The reverse proxy
 # needs the same secret, and so do all sites that share an origin. The default is `token-secret` in `directory`.
 # e.g. tokenSecretFile: keys/token-secret
+
+# Account that can define and sell the sample games' items with `cos-gamenet items`. This setting is applied only on the
+# first start, when the games are registered.
+# e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
+
+# Set `enabled` to false to offer only free tables. The lobby and this site's sequencer then reject every wager. With
+# `minimumAge`, players must confirm that they have reached that age before their first wager.
+# See docs/guides/operate/host-site.md#restrict-wagers.
+# e.g. wagers: { enabled: true, minimumAge: 18 }
+
+# Links in the web app's footer. `terms` is your terms of use, and `contact` is an email address or a URL.
+# `developerGuide` and `source` are the URLs of the guide for game developers and of the source code. Without these two,
+# the footer links to short sections of the help page.
+# e.g. links: { terms: "https://example.com/terms", contact: help@example.com }
+
+# The optional keeper, which executes scheduled savings payments and passed governance proposals, and submits ballots
+# in secret polls. Payments and polls refund its gas, but proposals do not. Without a keeper, users send these
+# transactions from the web app. Fund its account with 0.01 BNB, and do not use the key for anything else, including
+# another site's keeper. Its `port` defaults to 7487.
+# e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
+
+# Relayers from which snapshots and signatures are fetched. With `fromRegistry`, this machine sends requests to URLs
+# that the validators choose. Such a URL is used only if it has a public IP address, or if its host appears in `static`.
+# peers: { static: [], fromRegistry: true }
 
 # The home chain, followed by any remote chains that the wallet's bridge supports. Each entry accepts the chain settings
 # of relayer/config.example.yaml and the additional ones below. If you change the chains, their order or their
@@ -27,10 +61,6 @@ chains:
     # providers, so it takes three to keep it running too.
     rpcUrls: [https://rpc.one.example, https://rpc.two.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
-    # Hard forks that this version does not know, and the fallback to trusting a quorum of RPC providers.
-    # See docs/guides/operate/hard-forks.md.
-    # e.g. forks: [{ name: Example, time: 1900000000 }]
-    # quorumFallback: false
     # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
     # up the RPC plan that the sequencer depends on. Without it, `rpcUrls` are used, and `doctor` warns.
     # e.g. visitorRpcUrl: https://rpc.visitors.example
@@ -42,157 +72,100 @@ chains:
     # Addresses of lockboxes to index in addition to those in the deployment file.
     # lockboxes: []
 
-# Directory of the services' data. The data of the sequencer, the Nostr relay and the identity service cannot be rebuilt
-# from the chain, and neither can the sponsor's quest progress. Uploaded files can be restored only from another copy.
-# See docs/guides/operate/backup.md.
-# directory: data/site
+    # --- Tuning. The defaults below suit most sites. ---
+    # Hard forks that this version does not know, and the fallback to trusting a quorum of RPC providers.
+    # See docs/guides/operate/hard-forks.md.
+    # e.g. forks: [{ name: Example, time: 1900000000 }]
+    # quorumFallback: false
+    # Maximum blob gas price in gwei, for a sequencer that posts blobs. Nodes replace a blob transaction only if its
+    # fees double, so the first attempt offers at most a quarter of this maximum and of `maxGasPriceGwei`.
+    # maxBlobGasPriceGwei: 5
 
-# PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The
-# environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file.
-# e.g. postgres: postgres://user:password@host:5432/database
-
-# The machines that run this site together, all with this same file. `address` is an IP address in your private network.
-# The role `proxy` faces the internet, `sequencer` runs a sequencer, and `web` runs all other services. The first web
-# machines can each have a `keeper` with its own `sender`. A machine finds its entry by its network interfaces, or by
-# the environment variable SITE_MACHINE. See docs/guides/operate/several-machines.md.
-# e.g. machines: [{ address: 10.0.0.1, roles: [proxy, web, sequencer] }, { address: 10.0.0.2, roles: [web, sequencer] }]
-
-# Maximum wager at a table. Players choose between a free table, a fast table whose wager is also limited by the
-# sequencer's `fastStakes`, and a table with this wager and one hour per move.
-# stake: 0.001
-# If the wager is higher than this, the web app reveals a player's secret choice only after the validators have
-# certified all players' commitments. Each reveal then has to wait for a batch.
-# certifiedAbove: 0.1
-# Set `enabled` to false to offer only free tables. The lobby and this site's sequencer then reject every wager. With
-# `minimumAge`, players must confirm that they have reached that age before their first wager.
-# See docs/guides/operate/host-site.md#restrict-wagers.
-# e.g. wagers: { enabled: true, minimumAge: 18 }
-
-# Links in the web app's footer. `terms` is your terms of use, and `contact` is an email address or a URL.
-# `developerGuide` and `source` are the URLs of the guide for game developers and of the source code. Without these two,
-# the footer links to short sections of the help page.
-# e.g. links: { terms: "https://example.com/terms", contact: help@example.com }
-
-# IDs of the sample games. Defaults to the games that the sponsor's account has registered.
-# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5, Putt: 6 }
-
-# Tournaments, which are periods during which a game's free tables award points. `game` is a game ID or the name of a
-# sample game. The game's page shows the current or next tournament, or else one that ended within the last day.
-# e.g. tournaments: [{ game: Heist, from: "2027-01-31T18:00:00Z", minutes: 60 }]
-
-# Account that can define and sell the sample games' items with `cos-gamenet items`. This setting is applied only on the
-# first start, when the games are registered.
-# e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
-
-# Tokens to show in the web app in addition to COS and the tokens of the lockboxes in the deployment file. Each entry
-# has `symbol`, `decimals`, `contracts` and, if the token is available on layer 2, its `asset` number. `contracts` lists
-# the `chainId`, `address` and `exchange` for each chain. `exchange` is the contract that bridges the token, which is
-# either the bridgeable token (QSC) itself or its lockbox.
-# tokens: []
-
-# The web server, which runs behind the reverse proxy. By default, the monitoring server and the other
-# services listen on the eight ports that follow its port.
-web:
-  host: 127.0.0.1
-  # port: 7480
-  # IP addresses or CIDR ranges (such as 172.16.0.0/12) of the reverse proxies in front of the web server. If a proxy is
-  # not listed, all of its visitors share the rate limits of one IP address.
-  proxies: [127.0.0.1]
-  # Directory of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
-  # e.g. appDirectory: dist/web
-  # Maximum number of calls to /rpc per second from one client. Bursts can be 60 times as large. All clients at one IP
-  # address can make six times as many calls.
-  # callsPerSecond: 20
-  # Maximum number of RPC calls per second that all services together make for visitors. Each service has a fixed share,
-  # of which one IP address gets at most a quarter. See docs/specification/services/web.md#the-visitors-rpc-budget.
-  # totalCallsPerSecond: 200
-  # Average number of attempts that a client needs for the proof of work that buys its client token. Each attempt is
-  # 1,000 iterations of PBKDF2.
-  # tokenDifficulty: 5000
-  # Number of client tokens that one IP address can buy per day at that difficulty. Further ones are ten times harder.
-  # tokensPerIp: 200
-  # Maximum number of WebSockets for live updates, and again for the lobby, on each machine. The default is 2000. If you
-  # raise it, raise `proxy.connections` in proportion.
-  # e.g. sockets: 4000
-  # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
-  # e.g. airdrops: rounds
-  # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
-  # to example.com if you serve the app at both example.com and www.example.com. Every subdomain can request the
-  # players' keys, so you must trust all of them.
-  # e.g. passkeyDomain: example.com
-
-# The reverse proxy, which `npm run site -- proxy` runs. It serves both origins on the port of `origin`. See
-# docs/guides/operate/reverse-proxy.md.
-proxy:
-  # Port that answers ACME challenges and redirects all other requests to HTTPS.
-  httpPort: 80
-  # IP address to listen on. By default, the proxy listens on all IPv4 and IPv6 addresses.
-  # e.g. host: 203.0.113.5
-  # Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.
-  # e.g. monitorPort: 7489
-  # Maximum number of connections. The limits on requests and WebSockets to the services grow with it.
-  # connections: 9000
-  # How lego obtains the certificate. `email` is the contact for the certificate authority, and defaults to hostmaster
-  # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
-  # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
-  # PEM file with your own certificate chain and its private key. If it is set, lego is not used.
-  # e.g. certificate: data/site/proxy/site.pem
-  # Your own copy of ops/haproxy.cfg, for example with other limits.
-  # e.g. haproxyConfig: haproxy.cfg
-
-# The monitoring server, which serves /health, /ready and /metrics for all services.
-monitor:
-  host: 127.0.0.1
-  # e.g. port: 7481
-
-# The site's sequencer. It accepts the settings below and those of `rollup.sequencer` in relayer/config.example.yaml,
-# except `directory`. To use another site's sequencer, replace the whole section with that sequencer's URL.
+# The site's sequencer, which orders and executes layer 2 transactions, and posts them to layer 1 in batches. To use
+# another site's sequencer, replace the whole section with that sequencer's URL.
 sequencer:
   # Key that posts batches. Its account holds the sequencer bond. Every `sender` in this file can also be held by a
   # remote signer, written as { rpc: https://signer.example, address: "0x…" }.
   # See docs/guides/operate/remote-signers.md.
   sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
+  # PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Give it a database and a
+  # user of its own, and a synchronous replica. See docs/concepts/high-availability.md. The environment variable
+  # SEQUENCER_DATABASE_URL overrides this setting.
+  # e.g. postgres: postgres://sequencer:password@host:5432/sequencer
+  # Set this to true for one start to confirm that no other sequencer with this key is running. The sequencer asks for
+  # it if its log is empty, copied or restored, or lacks a batch that its key has posted. It then continues from the
+  # latest batch on chain, and keeps the transactions in its own log. A process that becomes a standby ignores it.
+  # takeOver: false
+
+  # --- Tuning. The defaults below suit most sites. ---
+  # Maximum wager at a fast table, for each asset (0 is BNB), in whole tokens with 18 decimals. A fast table allows less
+  # than an hour per move, so its players must trust this sequencer with their wagers. Assets that are not listed cannot
+  # be wagered at fast tables.
+  # fastStakes: [{ asset: 0, stake: 0.01 }]
+  # How batch data is published, which is `calldata`, `blobs` (EIP-4844) or `cheapest`. Calldata stays available, but
+  # BSC nodes delete blobs after about 18 days (BEP-336). `cheapest` compares both prices for each batch. It uses
+  # calldata while batches are backed up, because BSC accepts blobs only in every fifth block.
+  # If you use blobs, use the sender account for nothing else. Nodes reject an account's other transactions while a blob
+  # transaction is pending, and the other way around.
+  # mode: calldata
+  # A batch is sealed when it reaches its limit of `transactions`, `bytes` or `blobs`, or the age `ageMs`. While two
+  # batches are waiting to be posted, the age limit is at least 15 seconds. `entries` is the maximum number of L1 queue
+  # entries in a batch. A BSC block holds at most 6 blobs, with a target of 3. The example shows the defaults, except
+  # for `bytes`, which defaults to the largest size that layer 1 accepts.
+  # e.g. batch: { transactions: 4096, bytes: 400000, blobs: 3, entries: 512, ageMs: 15000 }
+  # Maximum number and total size of the transactions that are waiting to be executed.
+  # mempool: { transactions: 20000, bytes: 8388608 }
+  # Quotas divide the rollup's capacity, which is the execution time that layer 1's batch rate limit allows.
+  # Transactions are free while less than half of the capacity is in use and posting has used less than `dailyGas` gas
+  # that day. Beyond that, a transaction needs quota from staked COS or from a sponsored game.
+  # - `signerPercent` and `ipPercent` are the percentages of the capacity that one signer, and one IP address, can use
+  #   without a stake of their own. One client can use half of its address's share.
+  # - Unused quota accumulates for up to `burstSeconds` seconds.
+  # - `sponsored` lists the IDs of games that you sponsor in addition to the sample games and `files.listed`. All
+  #   sponsored games share a quarter of the capacity.
+  # See docs/specification/sequencer.md#quotas.
+  # quotas: { signerPercent: 2, ipPercent: 25, burstSeconds: 10, dailyGas: 10000000000, sponsored: [] }
+  # Maximum number of transactions per second from one client. Requests without a token count as one client per IP
+  # address. All clients at one address may send four times as many. This limit is checked before the quotas.
+  # perClient: 500
+  # Maximum number of WebSockets of seated players. Further players send their moves over HTTP. If you raise it, raise
+  # `proxy.connections` too. See docs/guides/operate/capacity.md#serve-a-full-rollup.
+  # seatSockets: 4000
+  # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
+  # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
+  # gasMarginPercent: 50
+  # Number of threads that recover the signers of transactions.
+  # threads: 2
+  # Number of threads that compute KZG proofs for blobs. On a platform without the native KZG library, a blob takes one
+  # or two seconds, so one thread handles about 500 transactions per second.
+  # kzgThreads: 1
+  # Number of receipts to keep in memory.
+  # receipts: 200000
+  # Maximum number of batches that can wait to be posted. At this limit, new transactions are rejected with BUSY.
+  # maxUnposted: 64
+  # Number of bytes written to the log between two checkpoints. A checkpoint saves the whole state, and execution pauses
+  # until it is complete.
+  # checkpointBytes: 256000000
+  # IP address and port to listen on.
   # host: 127.0.0.1
   # e.g. port: 7482
   # IP addresses of other sites that use this sequencer. They are trusted to report their visitors' IP addresses.
   # proxies: []
-  # PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Use a separate database and
-  # user. The environment variable SEQUENCER_DATABASE_URL overrides this setting.
-  # e.g. postgres: postgres://sequencer:password@host:5432/sequencer
   # URL at which the other services reach the sequencer. On several machines, it defaults to a port of the local reverse
   # proxy, twelve above `web.port`, which leads to the current leader. Set it to use your own load balancer instead.
   # e.g. url: http://10.0.0.9:7482
-  # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
-  # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
-  # gasMarginPercent: 50
-  # Maximum number of WebSockets of seated players. Further players send their moves over HTTP. If you raise it, raise
-  # `proxy.connections` too. See docs/guides/operate/capacity.md#serve-a-full-rollup.
-  # seatSockets: 4000
-
-# The indexer, which stores chain and layer 2 data for the web app and its explorer.
-indexer:
-  # e.g. port: 7483
-  # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP
-  # address can send six times as many requests.
-  requestsPerSecond: 20
-  # Set this to false to only serve requests from a database that another site's indexer fills. With `machines`, only
-  # the first two web machines follow.
-  # follow: true
-  # Interval between polls of the chains, in milliseconds.
-  # pollMs: 1000
-  # Number of days to keep the data that a browser needs to re-execute a batch.
-  # replayDays: 8
-  # Number of days to keep layer 2 transactions. Accounts, balances, batches and on-chain events are never deleted.
-  # layer2Days: 30
 
 # The sponsor, which pays so that people can play without owning BNB.
 sponsor:
   # Key that pays for players. Do not use it for anything else.
   sender: { keystore: keys/sponsor.json, passwordFile: keys/sponsor.password }
-  # e.g. port: 7484
+  # A name that the sponsor's account owns. Each player can register one free name under it, such as ada@dice.
+  # e.g. domain: dice
   # Separate PostgreSQL database and user for the sponsor. Anyone who can write to its tables can spend its balance.
   # The environment variable SPONSOR_DATABASE_URL overrides this setting.
   # e.g. postgres: postgres://sponsor:password@host:5432/sponsor
+
+  # --- Tuning. The defaults below suit most sites. ---
   # Maximum number of accounts that the sponsor opens per day, in total and for one IP address. Each costs one wei.
   # dailyAccounts: 10000
   # accountsPerIp: 500
@@ -210,43 +183,168 @@ sponsor:
   # exitFee: 0.00003
   # Largest withdrawal that the sponsor pays early. The sponsor gets the funds back after the challenge period.
   # maxFastWithdrawal: 0.25
-  # A name that the sponsor's account owns. Each player can register one free name under it, such as ada@dice.
-  # e.g. domain: dice
   # Number of seconds that the sequencer has to post a transaction before the sponsor forces it through layer 1.
   # forceAfterSeconds: 60
-
-# The optional keeper, which executes scheduled savings payments and passed governance proposals, and submits ballots
-# in secret polls. Payments and polls refund its gas, but proposals do not. Without a keeper, users send these
-# transactions from the web app. Fund its account with 0.01 BNB, and do not use the key for anything else, including
-# another site's keeper. Its `port` defaults to 7487.
-# e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
+  # Port to listen on.
+  # e.g. port: 7484
 
 # The file server, which stores game boards, the content of the 3D world and users' files.
 files:
-  # e.g. port: 7485
   # Games that the site shows on its home page and sponsors. Each game ID maps to the CID of the manifest that you have
   # reviewed. Only listed games and the sample games can be played for wagers.
   # e.g. listed: { 7: bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu }
-  # Set this to true to list every game that anyone publishes. Use it only on a private network.
-  # listsAll: false
-  # Maximum total size of the stored files, in bytes. For the order in which files are evicted, see
-  # docs/specification/services/files.md#storage-priorities.
-  maxBytes: 2000000000
+  # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
+  # denylist: []
   # Account whose parcels, creations and listed files are never evicted.
   # e.g. owner: "0x1111111111111111111111111111111111111111"
   # Other file servers from which missing files are copied. They are also used while this one is unavailable. This list
   # and `denylist` are published at /file-server.
   # peers: []
-  # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
-  # denylist: []
-  # Maximum number of requests per second from one client. Every 100 kB transferred counts as one more request. Bursts
-  # can be 60 times as large. All clients at one IP address can send twice as many requests.
-  # requestsPerSecond: 200
-  # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
-  # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
   # Stores files in an S3-compatible bucket instead of on disk. Several sites can share the bucket. Keep it private,
   # because files must be served with the security headers that this service sets.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
+  # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
+  # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
+
+  # --- Tuning. The defaults below suit most sites. ---
+  # Maximum total size of the stored files, in bytes. For the order in which files are evicted, see
+  # docs/specification/services/files.md#storage-priorities.
+  maxBytes: 2000000000
+  # Maximum number of requests per second from one client. Every 100 kB transferred counts as one more request. Bursts
+  # can be 60 times as large. All clients at one IP address can send twice as many requests.
+  # requestsPerSecond: 200
+  # Set this to true to list every game that anyone publishes. Use it only on a private network.
+  # listsAll: false
+  # Port to listen on.
+  # e.g. port: 7485
+
+# The reverse proxy, which `npm run site -- proxy` runs. It serves both origins on the port of `origin`. See
+# docs/guides/operate/reverse-proxy.md.
+proxy:
+  # How lego obtains the certificate. `email` is the contact for the certificate authority, and defaults to hostmaster
+  # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
+  # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
+  # PEM file with your own certificate chain and its private key. If it is set, lego is not used.
+  # e.g. certificate: data/site/proxy/site.pem
+
+  # --- Tuning. The defaults below suit most sites. ---
+  # Port that answers ACME challenges and redirects all other requests to HTTPS.
+  httpPort: 80
+  # IP address to listen on. By default, the proxy listens on all IPv4 and IPv6 addresses.
+  # e.g. host: 203.0.113.5
+  # Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.
+  # e.g. monitorPort: 7489
+  # Maximum number of connections. The limits on requests and WebSockets to the services grow with it.
+  # connections: 9000
+  # Your own copy of ops/haproxy.cfg, for example with other limits.
+  # e.g. haproxyConfig: haproxy.cfg
+
+# The web server, which runs behind the reverse proxy. By default, the monitoring server and the other
+# services listen on the eight ports that follow its port.
+web:
+  host: 127.0.0.1
+  # port: 7480
+  # IP addresses or CIDR ranges (such as 172.16.0.0/12) of the reverse proxies in front of the web server. If a proxy is
+  # not listed, all of its visitors share the rate limits of one IP address.
+  proxies: [127.0.0.1]
+  # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
+  # to example.com if you serve the app at both example.com and www.example.com. Every subdomain can request the
+  # players' keys, so you must trust all of them.
+  # e.g. passkeyDomain: example.com
+  # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
+  # e.g. airdrops: rounds
+
+  # --- Tuning. The defaults below suit most sites. ---
+  # Maximum number of calls to /rpc per second from one client. Bursts can be 60 times as large. All clients at one IP
+  # address can make six times as many calls.
+  # callsPerSecond: 20
+  # Maximum number of RPC calls per second that all services together make for visitors. Each service has a fixed share,
+  # of which one IP address gets at most a quarter. See docs/specification/services/web.md#the-visitors-rpc-budget.
+  # totalCallsPerSecond: 200
+  # Average number of attempts that a client needs for the proof of work that buys its client token. Each attempt is
+  # 1,000 iterations of PBKDF2.
+  # tokenDifficulty: 5000
+  # Number of client tokens that one IP address can buy per day at that difficulty. Further ones are ten times harder.
+  # tokensPerIp: 200
+  # Maximum number of WebSockets for live updates, and again for the lobby, on each machine. The default is 2000. If you
+  # raise it, raise `proxy.connections` in proportion.
+  # e.g. sockets: 4000
+  # Directory of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
+  # e.g. appDirectory: dist/web
+
+# ======================================================================================================================
+# Optional features
+#
+# A site works without any of these.
+# ======================================================================================================================
+
+# Tournaments, which are periods during which a game's free tables award points. `game` is a game ID or the name of a
+# sample game. The game's page shows the current or next tournament, or else one that ended within the last day.
+# e.g. tournaments: [{ game: Heist, from: "2027-01-31T18:00:00Z", minutes: 60 }]
+
+# Tokens to show in the web app in addition to COS and the tokens of the lockboxes in the deployment file. Each entry
+# has `symbol`, `decimals`, `contracts` and, if the token is available on layer 2, its `asset` number. `contracts` lists
+# the `chainId`, `address` and `exchange` for each chain. `exchange` is the contract that bridges the token, which is
+# either the bridgeable token (QSC) itself or its lockbox.
+# tokens: []
+
+# The identity service, which provides single sign-on for all games (docs/specification/services/identity.md). It needs
+# no settings, and generates its secrets on the first start. Remove the `{}` below if you add a setting.
+identity:
+  # e.g. port: 7488
+  # Login providers whose accounts players can link. They require `origin`. For Apple, `secretFile` is the .p8 key.
+  # See docs/guides/games/single-sign-on.md for what to register with each provider.
+  # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
+  # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
+  {}
+
+# PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The
+# environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file.
+# e.g. postgres: postgres://user:password@host:5432/database
+
+# The machines that run this site together, all with this same file. `address` is an IP address in your private network.
+# The role `proxy` faces the internet, `sequencer` runs a sequencer, and `web` runs all other services. The first web
+# machines can each have a `keeper` with its own `sender`. A machine finds its entry by its network interfaces, or by
+# the environment variable SITE_MACHINE. See docs/guides/operate/several-machines.md.
+# e.g. machines: [{ address: 10.0.0.1, roles: [proxy, web, sequencer] }, { address: 10.0.0.2, roles: [web, sequencer] }]
+
+# ======================================================================================================================
+# Tuning
+#
+# The defaults suit most sites. Change these settings only if a guide, an alert or `doctor` gives you a reason to.
+# ======================================================================================================================
+
+# Directory of the services' data. The data of the sequencer, the Nostr relay and the identity service cannot be rebuilt
+# from the chain, and neither can the sponsor's quest progress. Uploaded files can be restored only from another copy.
+# See docs/guides/operate/backup.md.
+# directory: data/site
+
+# Maximum wager at a table. Players choose between a free table, a fast table whose wager is also limited by the
+# sequencer's `fastStakes`, and a table with this wager and one hour per move.
+# stake: 0.001
+
+# If the wager is higher than this, the web app reveals a player's secret choice only after the validators have
+# certified all players' commitments. Each reveal then has to wait for a batch.
+# certifiedAbove: 0.1
+
+# IDs of the sample games. Defaults to the games that the sponsor's account has registered.
+# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5, Putt: 6 }
+
+# The indexer, which stores chain and layer 2 data for the web app and its explorer.
+indexer:
+  # e.g. port: 7483
+  # Maximum number of requests per second from one client. Bursts can be 30 times as large. All clients at one IP
+  # address can send six times as many requests.
+  requestsPerSecond: 20
+  # Set this to false to only serve requests from a database that another site's indexer fills. With `machines`, only
+  # the first two web machines follow.
+  # follow: true
+  # Interval between polls of the chains, in milliseconds.
+  # pollMs: 1000
+  # Number of days to keep the data that a browser needs to re-execute a batch.
+  # replayDays: 8
+  # Number of days to keep layer 2 transactions. Accounts, balances, batches and on-chain events are never deleted.
+  # layer2Days: 30
 
 # The Nostr relay, which carries chat and the positions of visitors in the 3D world. It also runs the key server for
 # token-gated files.
@@ -278,21 +376,16 @@ bots:
   # quarter of them.
   maxSeats: 200
 
-# The identity service, which provides single sign-on for all games (docs/specification/services/identity.md). It needs
-# no settings, and generates its secrets on the first start. Remove the `{}` below if you add a setting.
-identity:
-  # e.g. port: 7488
-  # Login providers whose accounts players can link. They require `origin`. For Apple, `secretFile` is the .p8 key.
-  # See docs/guides/games/single-sign-on.md for what to register with each provider.
-  # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
-  # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
-  {}
-
 # The push service, which notifies players of their turns and of accepted invitations
 # (docs/specification/services/push.md). It needs no settings. Remove the `{}` below if you add one.
 push:
   # e.g. port: 7491
   {}
+
+# The monitoring server, which serves /health, /ready and /metrics for all services.
+monitor:
+  host: 127.0.0.1
+  # e.g. port: 7481
 
 # Interval at which the sequencer and the sponsor poll the rollup contract, in milliseconds.
 # pollMs: 2000
@@ -300,10 +393,6 @@ push:
 # Interval at which the sequencer and the sponsor write a snapshot of layer 2's final state, in hours. Each retains its
 # two newest snapshots in `directory`, and starts from one if its state is lost.
 # snapshotHours: 24
-
-# Relayers from which snapshots and signatures are fetched. With `fromRegistry`, this machine sends requests to URLs
-# that the validators choose. Such a URL is used only if it has a public IP address, or if its host appears in `static`.
-# peers: { static: [], fromRegistry: true }
 
 # Minimum level of log messages, which is trace, debug, info, warn or error.
 # logLevel: info

@@ -51,7 +51,7 @@ export interface ChainConfig {
 /** How the sequencer publishes batch data on layer 1. `cheapest` chooses between calldata and blobs for each batch. */
 export type DataRoute = "calldata" | "blobs" | "cheapest";
 
-/** Limits and admission rules of a sequencer, documented in `config.example.yaml`. */
+/** Limits and admission rules of a sequencer, documented in `services/config.example.yaml`. */
 export interface SequencerConfig {
   readonly directory: string;
   /** The URL of the database that holds the log instead of `directory`, and that standbys share. */

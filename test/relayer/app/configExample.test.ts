@@ -16,14 +16,33 @@ interface JsonSchema {
   readonly default?: unknown;
 }
 
-const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8");
+const read = (path: string): string => readFileSync(join(__dirname, "../../..", path), "utf8");
 
-/** The example with every commented-out key enabled; comments inside such a block stay comments. */
-function uncommented(): unknown {
-  const lines = text.split("\n").map((line) => {
-    const [, indent = "", more = "", rest] = COMMENTED_KEY.exec(line) ?? [];
-    return rest === undefined ? line : `${indent}${more}${rest}`;
-  });
+const text = read("relayer/config.example.yaml");
+const siteText = read("services/config.example.yaml").replaceAll("# e.g. ", "# ");
+/** The specification's example of the sequencer keys that a site does not have. */
+const specText =
+  /### Sequencer settings\n[^#]*```yaml\n(.*?)```/s.exec(read("docs/specification/relayer.md"))?.[1] ?? "";
+const SPEC_KEYS = /^(roles\.sequencer|rollup\.sequencer(\.(directory|origin|wagers))?)$/;
+
+/** Returns the example that must document a key, and the key's path in that example. */
+function placeOf(path: readonly string[]): { readonly source: string; readonly path: readonly string[] } {
+  const name = path.join(".");
+  if (SPEC_KEYS.test(name)) return { source: specText, path };
+  if (name.startsWith("rollup.sequencer.")) return { source: siteText, path: path.slice(1) };
+  return { source: name === "chains.maxBlobGasPriceGwei" ? siteText : text, path };
+}
+
+/** An example with every commented-out key enabled; comments inside such a block stay comments. */
+function uncommented(source: string): unknown {
+  // An empty section is written as `{}`, which cannot follow a key.
+  const lines = source
+    .replaceAll(/^ +\{\}$/gm, "")
+    .split("\n")
+    .map((line) => {
+      const [, indent = "", more = "", rest] = COMMENTED_KEY.exec(line) ?? [];
+      return rest === undefined ? line : `${indent}${more}${rest}`;
+    });
   return parse(lines.join("\n"));
 }
 
@@ -45,9 +64,9 @@ interface Key {
 
 /** The values at a path, through any element of the lists on the way. */
 function found(value: unknown, path: readonly string[]): readonly unknown[] {
-  if (Array.isArray(value)) return value.flatMap((each) => found(each, path));
   const [name, ...rest] = path;
   if (name === undefined) return [value];
+  if (Array.isArray(value)) return value.flatMap((each) => found(each, path));
   if (typeof value !== "object" || value === null || !(name in value)) return [];
   return found((value as Readonly<Record<string, unknown>>)[name], rest);
 }
@@ -57,21 +76,27 @@ describe("relayer/config.example.yaml", () => {
   const keys = keysOf(schema);
 
   it("has every key of the schema, in force or commented out", () => {
-    const example = uncommented();
     expect(keys.length).to.be.greaterThan(60);
     const missing = keys
-      .filter(({ path, isAlternative }) =>
-        isAlternative ? !text.includes(`${path.at(-1)}:`) : found(example, path).length === 0,
-      )
+      .filter((key) => {
+        const { source, path } = placeOf(key.path);
+        return key.isAlternative ? !source.includes(`${path.at(-1)}:`) : found(uncommented(source), path).length === 0;
+      })
       .map(({ path }) => path.join("."));
     expect(missing).to.deep.equal([]);
   });
 
+  it("leaves the sequencer's keys to the site's example and the specification", () => {
+    const example = uncommented(text);
+    const repeated = keys.filter(({ path }) => placeOf(path).source !== text && found(example, path).length > 0);
+    expect(repeated.map(({ path }) => path.join("."))).to.deep.equal([]);
+  });
+
   it("explains every key by a comment above it, or above the block or line that it stands in", () => {
-    const lines = text.split("\n");
     const isComment = (line: string): boolean => line.trim().startsWith("#") && !COMMENTED_KEY.test(line);
-    const unexplained = keys.filter(({ path: [first = "", ...rest] }) => {
-      const name = rest.at(-1) ?? first;
+    const unexplained = keys.filter(({ path }) => {
+      const lines = placeOf(path).source.split("\n");
+      const name = path.at(-1) ?? "";
       const at = lines.findIndex((line) => new RegExp(`(^|[\\s#{,-])${name}:`).test(line));
       const above = lines.slice(0, at + 1).reverse();
       const block = above.findIndex((line) => line.trim() === "");
@@ -81,7 +106,7 @@ describe("relayer/config.example.yaml", () => {
   });
 
   it("shows defaults where it shows what is commented out at the top and in a chain", () => {
-    const example = uncommented();
+    const example = uncommented(text);
     const commented = new Set(
       text.split("\n").flatMap((line) => {
         const [, , , rest = ""] = COMMENTED_KEY.exec(line) ?? [];
@@ -90,6 +115,7 @@ describe("relayer/config.example.yaml", () => {
     );
     const wrong = keys
       .filter(({ path, isAlternative, default: value }) => {
+        if (placeOf(path).source !== text) return false;
         if (isAlternative || path[0] === "rollup" || !commented.has(path.at(-1) ?? "")) return false;
         if (typeof value === "object" || value === undefined || found(parse(text), path).length > 0) return false;
         return !found(example, path).includes(value);

@@ -35,11 +35,17 @@ describe("A site's file", () => {
     const text = readFileSync("services/config.example.yaml", "utf8");
     const shown = parse(text.replaceAll(/^( *)# (\w+: )/gm, "$1$2")) as Record<string, object>;
     expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
-    const { web, indexer, sponsor, monitor } = siteSchema.shape;
-    const shapes = [siteSchema, web.unwrap(), indexer.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
-    for (const key of shapes.flatMap(Object.keys)) {
-      expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
+    // An empty section is written as `{}`, which cannot follow a key.
+    const enabled = text.replaceAll(/^( *)# (?:e\.g\. )?(\w+: )/gm, "$1$2").replaceAll(/^ +\{\}$/gm, "");
+    const all = parse(enabled) as Record<string, object>;
+    expect(all).to.have.all.keys(Object.keys(siteSchema.shape));
+    const { web, proxy, monitor, sequencer, indexer, sponsor, files, nostr, identity, push, bots } = siteSchema.shape;
+    const optional = Object.entries({ web, proxy, monitor, indexer, files, nostr, identity, push, bots });
+    for (const [name, section] of optional) {
+      expect(all[name], name).to.have.all.keys(Object.keys(section.unwrap().shape));
     }
+    expect(all.sponsor).to.have.all.keys(Object.keys(sponsor.shape));
+    expect(all.sequencer).to.have.all.keys(Object.keys(sequencer.options[1].shape));
   });
 
   it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {
