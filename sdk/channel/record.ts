@@ -1,6 +1,5 @@
 import * as z from "zod";
 import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
-import { isEncodableMove } from "../../protocol/game/gameCall";
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
 import type { Proposal, RoundTerms, Step } from "./step";
@@ -51,18 +50,10 @@ export interface ChannelRecord {
   readonly stopped: boolean;
 }
 
-/**
- * Matches a stored request for a move that cannot be encoded, which SDK version 1.0.0 could write. No peer accepts such
- * a request, so it is discarded on load.
- */
-const malformedRequest = z
-  .object({ step: z.object({ kind: z.literal("move"), move: z.string().refine((move) => !isEncodableMove(move)) }) })
-  .transform(() => null);
-
 const recordSchema = z.strictObject({
   agreed: signedStateSchema,
   pending: proposalSchema.nullable(),
-  request: requestSchema.nullable().or(malformedRequest),
+  request: requestSchema.nullable(),
   accepted: termsSchema.nullable(),
   closing: closingSchema.nullable(),
   stopped: z.boolean(),

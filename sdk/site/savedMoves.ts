@@ -1,4 +1,3 @@
-import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { Move } from "../board/host";
 
 /** The number of nonces before the last settled nonce for which saved moves are retained. */
@@ -16,13 +15,8 @@ export interface SavedMove extends Move {
   readonly isReplaced?: boolean;
 }
 
-/**
- * Parses a seat's stored moves. Version 1.0.0 could store a move that was too long to encode. Such a move was never
- * signed, so it is dropped, and the player can move again.
- */
-export function parseSavedMoves(stored: string | undefined): readonly SavedMove[] {
-  return (JSON.parse(stored ?? "[]") as SavedMove[]).filter(({ move }) => isEncodableMove(move));
-}
+/** Parses a seat's stored moves. */
+export const parseSavedMoves = (stored: string | undefined): readonly SavedMove[] => JSON.parse(stored ?? "[]");
 
 /**
  * Returns the saved moves with a new move added, and prunes old ones.

@@ -36,10 +36,7 @@ const STATEMENTS = [
 export const IDENTITY_SCHEMA: StoreSchema = {
   title: "The identity service's database",
   versionTable: "identity_schema_version",
-  migrations: [
-    // The first migration also adopts tables that were created before this store had a version.
-    { name: "1.0", statements: STATEMENTS },
-  ],
+  migrations: [{ name: "1.0", statements: STATEMENTS }],
 };
 
 export interface Secrets {

@@ -81,10 +81,7 @@ const TABLES = [
 export const SPONSOR_SCHEMA: StoreSchema = {
   title: "The sponsor's database",
   versionTable: "sponsor_schema_version",
-  migrations: [
-    // The first migration also adopts tables that were created before this store had a version.
-    { name: "1.0", statements: TABLES.map((table) => `create table if not exists ${table}`) },
-  ],
+  migrations: [{ name: "1.0", statements: TABLES.map((table) => `create table if not exists ${table}`) }],
 };
 
 export const GWEI = 10n ** 9n;

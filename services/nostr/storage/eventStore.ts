@@ -56,7 +56,6 @@ const SCHEMA = [
   "create index if not exists nostr_events_by_time on nostr_events (owner, kind, created_at)",
   // Only a profile's slot is unique. Every message has an empty slot, and every list of friends has the same one, so an
   // index that included them would let a single query read them all.
-  "drop index if exists nostr_events_by_slot",
   `create index if not exists nostr_profiles_by_slot on nostr_events (slot) where kind = ${CHAT_KINDS.profile}`,
   "create table if not exists nostr_count (id bigint primary key, number bigint not null)",
   "insert into nostr_count values (0, 0) on conflict do nothing",
@@ -65,10 +64,7 @@ const SCHEMA = [
 export const NOSTR_SCHEMA: StoreSchema = {
   title: "The chat database",
   versionTable: "nostr_schema_version",
-  migrations: [
-    // The first migration also adopts tables that were created before this store had a version.
-    { name: "1.0", statements: SCHEMA },
-  ],
+  migrations: [{ name: "1.0", statements: SCHEMA }],
 };
 
 type Db = Kysely<EventTables>;

@@ -42,13 +42,6 @@ describe("a channel's record", () => {
     }
   });
 
-  it("is read without a request for a move that cannot be encoded", () => {
-    for (const move of [`0x${"00".repeat(257)}`, "0x1", "four"]) {
-      const text = encodeRecord({ ...FULL, request: { version: 3n, step: { kind: "move", player: 1, move } } });
-      expect(decodeRecord(text)).to.deep.equal({ ...FULL, request: null });
-    }
-  });
-
   it("is not read where anything is missing, more, torn or of another kind", () => {
     const text = encodeRecord(FULL);
     const value = JSON.parse(text) as Record<string, unknown>;

@@ -106,9 +106,6 @@ for (const database of ["sqlite", "postgres"] as const) {
       const clock = { now: () => NOW_MS };
       await EventStore.open(engine, clock);
       await fill(engine);
-      // A database of version 1.0.0 has this index, and has applied no migration.
-      await sql`drop table nostr_schema_version`.execute(engine.db);
-      await sql`create index if not exists nostr_events_by_slot on nostr_events (slot)`.execute(engine.db);
       const compiler = postgres ? new PostgresQueryCompiler() : new SqliteQueryCompiler();
       const recorder: KyselyPlugin = {
         transformQuery({ node, queryId }) {

@@ -14,10 +14,7 @@ export interface BarredSafes {
 export const BARRED_SAFES_SCHEMA: StoreSchema = {
   title: "The keeper's database",
   versionTable: "keeper_barred_schema_version",
-  migrations: [
-    // The first migration also adopts tables that were created before this store had a version.
-    { name: "1.0", statements: ["create table if not exists keeper_barred (safe text primary key)"] },
-  ],
+  migrations: [{ name: "1.0", statements: ["create table if not exists keeper_barred (safe text primary key)"] }],
 };
 
 export async function openBarredSafes({ engine }: Store): Promise<BarredSafes> {
