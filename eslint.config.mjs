@@ -3,7 +3,7 @@ import tseslint from "typescript-eslint";
 import { require } from "tsx/cjs/api";
 
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
-const { APPLICATION_LISTS, EXCEPTIONS } = require("./tools/lint/applications.ts", import.meta.url);
+const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.meta.url);
 
 /** Compressed forms that put several steps on one line. */
 const COMPRESSED_SYNTAX = [
@@ -71,7 +71,7 @@ export default tseslint.config(
   {
     plugins: { project: { rules: { layers: layersRule } } },
     // ESLint discards its cache when the configuration changes, so the rule's tables must be a part of it.
-    settings: { layers: Object.fromEntries(LAYERS), applications: [APPLICATION_LISTS, EXCEPTIONS] },
+    settings: { layers: Object.fromEntries(LAYERS), applications: APPLICATION_LISTS },
     rules: {
       "project/layers": "error",
       "@typescript-eslint/no-explicit-any": "error",

@@ -1,21 +1,33 @@
+import { createRequire } from "node:module";
 import type { ApplicationName } from "../deploy/applications";
 import type { ContractName } from "../deploy/contracts";
+import type { SupplyPlanReader } from "./qsc/supplyPlan";
+
+const load = createRequire(__filename);
 
 interface AppTasks {
   /** The modules in `apps/<name>/` that define tasks. */
   readonly modules: readonly string[];
   /** A contract of the application that can hold roles, and the task that proposes a call to it. */
   readonly roleMember?: { readonly contract: ContractName; readonly proposeTask: string };
+  /** Implements the `--allocations` parameter of `qsc:create`. */
+  readonly readSupplyPlan?: SupplyPlanReader;
 }
 
-/** The tasks of the optional applications. Every Hardhat command loads this file, so it imports only types. */
+/** The tasks of the optional applications. Every Hardhat command loads this file, so it loads their code only on use. */
 export const APP_TASKS: Readonly<Partial<Record<ApplicationName, AppTasks>>> = {
   governance: {
     modules: ["propose", "show", "vote", "finish", "handOver"],
     roleMember: { contract: "StakeGovernor", proposeTask: "govern:propose" },
   },
   cover: { modules: ["members", "balance", "claims", "show"] },
-  distribution: { modules: ["release"] },
+  distribution: {
+    modules: ["release"],
+    readSupplyPlan(session, file, decimals) {
+      const { readSupplyPlan } = load("./apps/distribution/allocations") as { readSupplyPlan: SupplyPlanReader };
+      return readSupplyPlan(session, file, decimals);
+    },
+  },
   items: { modules: ["link", "limit", "send", "reclaim", "describe"] },
   world: { modules: ["land", "collect", "files/pin", "files/complaints"] },
   mining: { modules: ["campaign", "pay", "holdings"] },

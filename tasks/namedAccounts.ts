@@ -1,7 +1,7 @@
 import { ZeroAddress, type Provider } from "ethers";
 import { NAME_LOOKUP } from "../protocol/abi/nameLookup";
 import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
-import { ensName, meansAddress, nodeOf } from "../protocol/apps/people/names";
+import { ensName, meansAddress, nodeOf } from "../protocol/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
 

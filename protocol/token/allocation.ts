@@ -1,3 +1,9 @@
+/** An account's initial token balance. Mirrors `QSCHolding` in `IQSC`. */
+export interface Holding {
+  readonly account: string;
+  readonly amount: bigint;
+}
+
 /**
  * A vesting token allocation. Mirrors `Allocation` in `IDistributions`. `start` is a Unix time in seconds, and
  * `duration` and `cliff` are measured in seconds from `start`.

@@ -1,5 +1,5 @@
 import type { Provider } from "ethers";
-import { ensName, meansAddress } from "../../protocol/apps/people/names";
+import { ensName, meansAddress } from "../../protocol/names";
 import { SdkError } from "../errors";
 
 /** A name resolver, usually an ethers provider that was created with `namesNetwork`. */

@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-export { ensName, nodeOf } from "../../protocol/apps/people/names";
+export { ensName, nodeOf } from "../../protocol/names";
 export { nameCommitment, nameConsent } from "../../protocol/apps/people/nameClaims";
 export { shownName } from "../../protocol/api/shownName";
 export { addressOf } from "../chain/addressOf";

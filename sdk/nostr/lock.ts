@@ -1,7 +1,7 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { generateSecretKey, getPublicKey } from "nostr-tools/pure";
 import { bytesToHex, hexToBytes, wordToHex } from "../../protocol/hex";
-import type { Lock } from "../../protocol/apps/world/scene";
+import type { Lock } from "../../protocol/files/scene";
 import { RelayError } from "./relayError";
 
 /**

@@ -2,18 +2,16 @@ import { generateSecretKey } from "nostr-tools/pure";
 import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/nostr/nostr";
 import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/nostr/nostr";
 import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/nostr/nostr";
-import type { Lock } from "../../protocol/apps/world/scene";
+import type { Lock } from "../../protocol/files/scene";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";
 import { RESPONSE_TIMEOUT_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
 import { Sight, type Visitor } from "./sight";
 
-/**
- * The number of attempts to send a request to a key server while the connection is down or rate-limited, and the delay
- * between attempts in milliseconds.
- */
+/** The number of attempts to send a request to a key server while the connection is down or rate-limited. */
 const ATTEMPTS = 20;
+/** The delay between those attempts, in milliseconds. */
 const PAUSE_MS = 500;
 /**
  * The maximum number of visitors from whom chat messages are accepted during one visit. Entries are never evicted,
@@ -106,13 +104,14 @@ export class Visit {
     const line = ["n", `${++this.lines}`];
     const receivers = this.sight.keys();
     const deliveries: Promise<Delivery>[] = [];
-    await (this.saying = this.saying.then(async () => {
+    this.saying = this.saying.then(async () => {
       for (const key of receivers) {
         deliveries.push(this.link.publish(this.link.seal(KINDS.chat, key, text, line)));
         // Yield after each signature, because signing all copies at once would stall rendering.
         await pause(0);
       }
-    }));
+    });
+    await this.saying;
     return (await Promise.all(deliveries)).filter((delivery) => delivery === "taken").length;
   }
 

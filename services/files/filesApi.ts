@@ -5,7 +5,7 @@ import * as z from "zod";
 import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileAvailability, type NamedBy } from "../../protocol/api/fileServerApi";
 import { BLOCK_BYTES, CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
-import { EDGE } from "../../protocol/apps/world/scene";
+import { EDGE } from "../../protocol/files/scene";
 import { afterDownload } from "../../runtime/http/afterDownload";
 import { clientOf } from "../../runtime/http/client";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";

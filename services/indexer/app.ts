@@ -1,11 +1,12 @@
 import type { Match } from "../../protocol/api/indexerApi";
 import type { AbiTypes, AnyAbi, EventFields, EventName } from "../../protocol/contractAbi";
 import type { Log } from "../../runtime/log/log";
-import type { Clock } from "../../runtime/ports";
+import type { Clock, LogFilter, LogPage, VerifiedBlock } from "../../runtime/ports";
 import type { Indexer, Route } from "./route";
 import type { ChainSource } from "./chainSource";
 import type { AnyHandlers } from "./handlers/handler";
 import type { IndexerConfig } from "./indexerConfig";
+import type { TableOwner } from "./indexerSchema";
 import type { IndexerStore } from "./indexerStore";
 
 /** Maps fields of any of a contract's events to kinds of subjects, such as `{ gameId: "game" }`. */
@@ -19,7 +20,24 @@ export interface IndexedContract {
   readonly handlers?: AnyHandlers;
   /** The event fields by which `/api/events?subject=` finds an event, each with its kind of subject. */
   readonly naming?: Readonly<Record<string, string>>;
+  /**
+   * The log filter of an external contract that other projects use too. Only the matching logs are read, and the
+   * contract's other events do not count as activity on the chain.
+   */
+  readonly topics?: LogFilter["topics"];
 }
+
+/** The range of blocks that the indexer is reading. */
+export interface BlockRange {
+  readonly final: VerifiedBlock;
+  /** The names of the contracts whose logs are handled, by address. Add a contract to have its logs handled too. */
+  readonly names: Map<string, string>;
+  /** Adds the logs of more contracts to a page. The resulting page ends at the last block that all responses cover. */
+  readonly addLogs: (page: LogPage, addresses: readonly string[]) => Promise<LogPage>;
+}
+
+/** Returns a page of logs with the events that an application derives from them. */
+export type LogDeriver = (page: LogPage, range: BlockRange, signal: AbortSignal) => Promise<LogPage>;
 
 /** A task that the indexer repeats for the home chain, to read state that events do not contain. */
 interface IndexerLoop {
@@ -34,13 +52,13 @@ interface IndexerLoop {
 }
 
 /** What an optional application adds to the indexer. */
-export interface IndexerApp {
-  /** The name of the application's folder. */
-  readonly name: string;
+export interface IndexerApp extends TableOwner {
   /** The application's own contracts, by their names in a deployment file. */
   readonly contracts: Readonly<Record<string, IndexedContract>>;
   /** Handlers for the events of core contracts, by contract name. They run after the core's handlers. */
   readonly coreHandlers?: Readonly<Record<string, AnyHandlers>>;
+  /** Returns the application's deriver for a chain, or undefined if the chain lacks the contracts that it needs. */
+  readonly deriver?: (chain: ChainSource) => LogDeriver | undefined;
   /** The kinds of subjects that the application adds to `/api/events?subject=`. */
   readonly subjectKinds?: readonly string[];
   readonly routes?: readonly Route[];

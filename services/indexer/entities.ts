@@ -1,4 +1,3 @@
-import type { IndexedDistribution } from "../../protocol/apps/distribution/distributionApi";
 import type {
   Collection,
   Execution,
@@ -14,14 +13,6 @@ import type {
   UnforwardedRevenue,
   Validators,
 } from "../../protocol/api/indexerApi";
-import type { BridgedItems, SentItem } from "../../protocol/apps/items/itemBridgeApi";
-import type {
-  ComplaintResponse,
-  IndexedComplaint,
-  IndexedParcel,
-  IndexedCreation,
-  ListedFile,
-} from "../../protocol/apps/world/worldApi";
 
 /** Pseudo chain ID under which layer 2 is indexed. Its block numbers are batch numbers. */
 export const LAYER2 = 0;
@@ -95,6 +86,8 @@ export interface RollupState {
 /**
  * The entities that the indexer stores. Each property is a kind of entity, and its type is the stored value. An entity
  * is identified by its kind and an ID, whose parts are usually joined with colons.
+ *
+ * An optional application adds its own kinds to this interface, in its `entities.ts`.
  */
 export interface Entities {
   /** Indexing progress, keyed by chain ID. */
@@ -109,20 +102,11 @@ export interface Entities {
   message: { readonly fee?: string; readonly retried?: Place; readonly reclaimed?: Place };
   /** A token or lockbox, keyed by chain ID and address. */
   token: Token;
-  /**
-   * A token's declared distribution, keyed by chain ID and token address. Its state is `none` until the token exists.
-   * `matched` counts the allocations that the token's constructor has issued.
-   */
-  distribution: IndexedDistribution & { readonly matched: number };
   /** A token balance, keyed by holder, chain ID and token address. */
   balance: IndexedBalance;
   /** Bridge transfers of which only one side has been indexed (`departure` or `arrival`), keyed by message ID. */
   departure: Movement;
   arrival: Movement;
-  /** An item balance on a remote chain, keyed by holder, item ID and chain ID. */
-  bridged: BridgedItems["held"][number];
-  /** An item bridge transfer, keyed by sender and event key. */
-  sentItem: SentItem;
   /** A staking position, keyed by owner, contract name and position ID. */
   position: IndexedPosition;
   /** The owner of a staking position, keyed by contract name and position ID. */
@@ -214,48 +198,6 @@ export interface Entities {
   rewarded: true;
   /** A player's achievements as a bit field, keyed by game ID and player. */
   achieved: string;
-  /** A name in ENS form and its owner, keyed by the name's node hash. */
-  name: { readonly name: string; readonly holder: string };
-  /** Marks that an account owns a name, keyed by account and node hash. */
-  named: true;
-  /** Node hash of an account's primary name, keyed by account. The account may no longer own that name. */
-  primary: string;
-  /** The oldest name in a group of look-alike names, keyed by the outline that they share (see `outlineOf`). */
-  outline: string;
-  /** A secret poll's question, keyed by poll ID. */
-  question: string;
-  /** A parcel of land, keyed by {@link parcelId}. */
-  parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
-  /** A parcel's coordinates, keyed by its item ID in `GameAssets`. */
-  land: { readonly x: number; readonly y: number };
-  /** A user creation, keyed by {@link creationId}. */
-  creation: Omit<IndexedCreation, "isBlocked">;
-  /** Marks that an account published a creation, keyed by creator and {@link creationId}. */
-  published: true;
-  /**
-   * A listed file, keyed by account and the key of the event that listed it. Each file is stored a second time with
-   * {@link ALL} in place of the account.
-   */
-  listed: ListedFile;
-  /** The event key and size of a file's current listing, keyed by account and digest. */
-  listing: { readonly key: string; readonly size: number };
-  /** A moderation complaint, keyed by {@link complaintId}. */
-  complaint: Omit<IndexedComplaint, "blockedUntil" | "parcel" | "isCreation">;
-  /** Marks that a complaint concerns a subject, keyed by subject and {@link complaintId}. */
-  accused: true;
-  /** A response to a complaint, keyed by {@link complaintId} and event key. */
-  response: ComplaintResponse;
-  /** Time until which moderation blocks a subject, keyed by subject. */
-  blocked: number;
-  /**
-   * An account that has voting power, keyed by address. `units` is the sum of its staked votes and delegation shares,
-   * and is only meaningful as zero or nonzero.
-   */
-  voter: { readonly units: string; readonly since: number };
-  /** Marks a validator whose pool is closed, which can no longer vote. Keyed by address. */
-  removedValidator: true;
-  /** Marks that an account has voted, keyed by proposal ID and voter. */
-  voted: true;
   /**
    * Hash of the last indexed batch. This kind and those below, except `revenue`, each have a single value under the ID
    * {@link ONLY}.
@@ -277,7 +219,6 @@ export interface Entities {
 }
 
 export const ONLY = "only";
-export const ALL = "all";
 
 /** Minimum number of active validators needed to renew a signer set. */
 export const MIN_SIGNERS = 4;
@@ -293,18 +234,6 @@ export const sortable = (value: number, digits: number): string => value.toStrin
 export const collectionId = (gameId: number, leaf: number): string => `${gameId}:${sortable(leaf, 8)}`;
 
 export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
-
-/** Returns a parcel's entity ID. The IDs sort by distance from the center of the world. */
-export const parcelId = (x: number, y: number): string =>
-  sortable(x * x + y * y, 6) + sortable(y + 2_048, 3) + sortable(x + 2_048, 3);
-
-/**
- * Returns a creation's entity ID, which is the item's sequence number within its game and therefore sorts by age. Items
- * of different games can have the same ID.
- */
-export const creationId = (item: string): string => sortable(Number(BigInt.asUintN(48, BigInt(item) >> 128n)), 12);
-
-export const complaintId = (id: number): string => sortable(id, 13);
 
 /** Returns an event's unique key, which sorts by time. `chain` is the chain's position in the configuration. */
 export const eventKey = (time: number, chain: number, block: number, index: number): string =>

@@ -34,9 +34,8 @@ export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock
   );
   const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
-  const store = await IndexerStore.open(config.store, identity, (error) =>
-    log.warn({ error }, "store connection failed"),
-  );
+  const onIdleError = (error: Error): void => log.warn({ error }, "store connection failed");
+  const store = await IndexerStore.open(config.store, identity, onIdleError, APPS);
   const closables: Closable[] = [{ name: "store", close: () => store.close() }];
   const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
     const retryOptions = {

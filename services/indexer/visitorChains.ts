@@ -38,7 +38,8 @@ export function visitorChains(
       read.hash.catch(() => {
         read.until = clock.monotonic() + RETRY_MS;
       });
-      return (last = read).hash;
+      last = read;
+      return read.hash;
     };
     return { config, gateway, epochHash, rpc: new VisitorRpc(config.visitorUrls, budget) };
   });

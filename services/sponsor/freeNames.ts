@@ -1,7 +1,7 @@
 import { keccak256 } from "ethers";
 import { NAMES } from "../../protocol/abi/names";
 import type { NameRequest, SponsorNames } from "../../protocol/api/siteNetwork";
-import { nodeOf, outlineOf } from "../../protocol/apps/people/names";
+import { nodeOf, outlineOf } from "../../protocol/names";
 import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { BotRoster } from "../../protocol/api/bots";
-import { labelFault } from "../../protocol/apps/people/names";
+import { labelFault } from "../../protocol/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { nativeAmount } from "../../runtime/config/nativeAmount";

@@ -5,7 +5,8 @@ import { moveFailed, type Move } from "../../runtime/move/moveToPostgres";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { BOTS_SCHEMA } from "../bots/botTables";
 import { IDENTITY_SCHEMA } from "../identity/records";
-import { indexerSchema } from "../indexer/indexerStore";
+import { APPS } from "../indexer/apps/apps";
+import { indexerSchemas } from "../indexer/indexerSchema";
 import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
 import { PUSH_SCHEMA } from "../push/pushStore";
 import { SPONSOR_SCHEMA } from "../sponsor/sponsorTables";
@@ -21,7 +22,7 @@ interface SharedStore extends Pick<MovedDatabase, "schemas"> {
 
 /** Lists the services' stores that the setting `postgres` puts into one database, except for the sponsor's. */
 export const sharedStores = ({ indexer, nostr, identity, bots, push }: SiteConfig): readonly SharedStore[] => [
-  { store: indexer.store, file: SQLITE_FILES.indexer, schemas: (kind) => [indexerSchema(kind)] },
+  { store: indexer.store, file: SQLITE_FILES.indexer, schemas: (kind) => indexerSchemas(kind, APPS) },
   { store: nostr.store, file: SQLITE_FILES.nostr, schemas: () => [NOSTR_SCHEMA] },
   { store: identity.store, file: SQLITE_FILES.identity, schemas: () => [IDENTITY_SCHEMA] },
   { store: bots.store, file: SQLITE_FILES.bots, schemas: () => [BOTS_SCHEMA] },

@@ -8,7 +8,7 @@ import { SEATS_PATH } from "../../protocol/api/seats";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
-import { KEEPER_PATH } from "../../protocol/apps/polls/polls";
+import { KEEPER_PATH } from "../../protocol/api/keeper";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { boundJsonBodies } from "../../runtime/http/boundedJson";
 import { keepAllHeaders } from "../../runtime/http/clientIp";

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
-import type { Holding } from "../../protocol/apps/distribution/declaredHoldings";
+import type { Holding } from "../../protocol/token/allocation";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -8,7 +8,8 @@ import { openSession, type Session } from "../session";
 import { parseChainId, parseWhole, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { rehearse, submit } from "../transactions/submit";
-import { declareDistribution, readDistribution } from "../apps/distribution/allocations";
+import { APP_TASKS } from "../applications";
+import type { SupplyPlanReader } from "./supplyPlan";
 
 interface CreateArgs extends CommonArgs {
   readonly name: string;
@@ -73,7 +74,7 @@ withCommonParams(
       throw new TaskError(ALLOCATIONS_CONFLICT);
     }
     const distribution =
-      args.allocations === undefined ? undefined : await readDistribution(session, args.allocations, decimals);
+      args.allocations === undefined ? undefined : await readSupplyPlan(session, args.allocations, decimals);
     const { validUntil } = await qscFactory.certificateOf(sender);
     const now = await session.time();
     if (validUntil <= now) {
@@ -109,7 +110,7 @@ withCommonParams(
     if (distribution !== undefined) {
       // Simulate first, to avoid paying for vesting wallets if the factory would revert.
       await rehearse(session, sender, creation());
-      params.holdings = await declareDistribution(session, params, distribution);
+      params.holdings = await distribution.declare(args.symbol);
     }
     const what = `Create ${args.symbol} ("${args.name}"), origin chain ${homeChainId}, admin ${admin}`;
     await submit(session, what, creation());
@@ -117,6 +118,12 @@ withCommonParams(
     session.say(`  ${args.symbol} is ${token}`);
     return { token };
   });
+
+const readSupplyPlan: SupplyPlanReader = (session, file, decimals) => {
+  const read = Object.values(APP_TASKS).find((app) => app.readSupplyPlan !== undefined)?.readSupplyPlan;
+  if (read === undefined) throw new TaskError("No application in this project reads --allocations. Use --holders.");
+  return read(session, file, decimals);
+};
 
 async function holdingsOf(session: Session, list: string | undefined, decimals: bigint): Promise<Holding[]> {
   if (list === undefined) return [];

@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { preProcessFile } from "typescript";
 import { LAYERS, layerViolation } from "../../tools/lint/layers";
 import { projectFiles } from "./markdown";
-import { APPLICATION_LISTS, EXCEPTIONS, applicationOf, isApplicationList } from "../../tools/lint/applications";
+import { APPLICATION_LISTS, applicationOf, isApplicationList } from "../../tools/lint/applications";
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
@@ -110,10 +110,6 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
 
   it("name only lists that exist, and only exceptions that are still needed", () => {
     expect(APPLICATION_LISTS.filter((list) => !existsSync(list))).to.deep.equal([]);
-    const unused = Object.entries(EXCEPTIONS).flatMap(([app, importers]) =>
-      importers.filter((file) => ![...(files.get(file) ?? [])].some((target) => applicationOf(target) === app)),
-    );
-    expect(unused).to.deep.equal([]);
   });
 
   it("have no cycle, neither of files nor of folders", () => {

@@ -9,6 +9,7 @@ import { systemClock } from "../../runtime/systemClock";
 import { BOTS_SCHEMA } from "../../services/bots/botTables";
 import { openTables as openIdentity } from "../../services/identity/records";
 import { PushStore, type PushTables } from "../../services/push/pushStore";
+import { APPS } from "../../services/indexer/apps/apps";
 import { IndexerStore } from "../../services/indexer/indexerStore";
 import { openBarredSafes } from "../../services/keeper/apps/people/barredSafes";
 import { EventStore } from "../../services/nostr/storage/eventStore";
@@ -26,6 +27,9 @@ async function using<Tables, Result>(at: StoreLocation, use: (engine: SqlEngine<
   return use(engine).finally(() => engine.close());
 }
 
+const openIndexer = async (at: StoreLocation) => (await IndexerStore.open(at, "0xchains", ignore, APPS)).close();
+const APP_VERSION_TABLES = APPS.filter((app) => app.migrations).map(({ name }) => `indexer_${name}_schema_version`);
+
 /** Opens and closes each store as its service does, by the name of its version table. */
 const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> = {
   schema_version: async (at) => (await Store.open(at)).close(),
@@ -38,7 +42,8 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
   push_schema_version: (at) =>
     using(at, (engine: SqlEngine<PushTables>) => PushStore.open(engine, { publicKey: "", privateKey: "" })),
-  indexer_schema_version: async (at) => (await IndexerStore.open(at, "0xchains", ignore)).close(),
+  indexer_schema_version: openIndexer,
+  ...Object.fromEntries(APP_VERSION_TABLES.map((table) => [table, openIndexer])),
 };
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
@@ -62,20 +67,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await server?.stop();
     });
 
-    it("keep the rows that they had before they had a version", async () => {
-      const secrets = await run("select * from identity_secrets");
-      for (const table of Object.keys(STORES).slice(1)) await run(`drop table ${table}`);
-      await run("update indexer_identity set body = '9 0xchains'");
-      await run("insert into indexer_entities values ('order', '1', '{}')");
-      await run("insert into sponsor_gifts values ('0xada')");
-      await run("update nostr_count set number = 7");
+    it("keeps the rows in an application's indexer tables if those tables have no version yet", async () => {
+      await run("insert into indexer_certificates values ('0xada', 7)");
+      for (const table of APP_VERSION_TABLES) await run(`drop table ${table}`);
       await openAll();
-      expect(await run("select * from identity_secrets")).to.deep.equal(secrets);
-      expect(
-        await run(
-          "select id, owner, number from (select id from indexer_entities) as e, sponsor_gifts, (select number from nostr_count) as n",
-        ),
-      ).to.deep.equal([{ id: "1", owner: "0xada", number: 7n }]);
+      expect(await run("select issuer from indexer_certificates")).to.deep.equal([{ issuer: "0xada" }]);
     });
 
     for (const [table, open] of Object.entries(STORES)) {

@@ -5,7 +5,7 @@ import type { GridParcel } from "../../protocol/api/grid";
 import type { NamedBy } from "../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../protocol/files/blocks";
 import type { FileId } from "../../protocol/files/cid";
-import { jsonFile } from "../../protocol/apps/world/scene";
+import { jsonFile } from "../../protocol/files/scene";
 import { registerErrorHandlers } from "../../runtime/http/httpError";
 import { systemClock } from "../../runtime/systemClock";
 import { uploadFiles } from "../../sdk/files/uploadFiles";

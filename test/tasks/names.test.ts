@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
-import { nodeOf } from "../../protocol/apps/people/names";
+import { nodeOf } from "../../protocol/names";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/accountScene";

@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
-import { nodeOf } from "../../protocol/apps/people/names";
+import { nodeOf } from "../../protocol/names";
 import { UserFacingError } from "../../web/src/ui/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";

@@ -11,37 +11,11 @@ export const APPLICATION_LISTS: readonly string[] = [
   "sdk/exports",
   "services/indexer/apps/apps.ts",
   "services/keeper/apps/jobs.ts",
+  "tasks/applications.ts",
   "tools/bench/apps.ts",
   "tools/mutation/apps.ts",
   "web/src/app/apps.ts",
 ];
-
-/**
- * The core files that still import an application's code directly, by application. Removing one of these applications
- * means editing its files here as well. Shorten this list when you can, and do not add to it.
- */
-export const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
-  distribution: ["services/indexer/entities.ts", "tasks/qsc/create.ts"],
-  eas: ["services/indexer/chains/chainFollower.ts"],
-  items: ["services/indexer/entities.ts"],
-  people: [
-    "sdk/chain/addressOf.ts",
-    "services/sponsor/freeNames.ts",
-    "services/sponsor/sponsorConfig.ts",
-    "tasks/namedAccounts.ts",
-  ],
-  polls: ["services/web/webServer.ts"],
-  swap: ["services/indexer/chains/chainFollower.ts"],
-  world: [
-    "sdk/nostr/lock.ts",
-    "sdk/nostr/visit.ts",
-    "services/files/filesApi.ts",
-    "services/files/pinning/sources.ts",
-    "services/files/pinning/worldFiles.ts",
-    "services/indexer/entities.ts",
-    "services/indexer/handlers/handler.ts",
-  ],
-};
 
 /**
  * Returns true if a path is covered by `APPLICATION_LISTS`. The path is relative to the repository root, and its
@@ -65,6 +39,6 @@ export function applicationOf(path: string): string | undefined {
 export function applicationViolation(file: string, target: string): string | undefined {
   const app = applicationOf(target);
   if (app === undefined || applicationOf(file) !== undefined) return undefined;
-  if (file.startsWith("test/") || isApplicationList(file) || EXCEPTIONS[app]?.includes(file)) return undefined;
+  if (file.startsWith("test/") || isApplicationList(file)) return undefined;
   return `The core may not import the optional application "${app}". Reach it through this layer's list of applications.`;
 }

@@ -6,7 +6,7 @@ import { WORLD } from "../../../protocol/abi/world";
 import { requireContract } from "../../../protocol/api/onchainConfig";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { digestOf } from "../../../protocol/files/cid";
-import { jsonFile, type UserCreation } from "../../../protocol/apps/world/scene";
+import { jsonFile, type UserCreation } from "../../../protocol/files/scene";
 import { waitFor, withStudio, type Studio } from "../../../sdk/command/studio";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { lockFile } from "../../../sdk/nostr/lock";

@@ -1,5 +1,5 @@
 import { fileIdOf } from "../../../protocol/files/blocks";
-import type { Model, Scene } from "../../../protocol/apps/world/scene";
+import type { Model, Scene } from "../../../protocol/files/scene";
 import { GLOW, drawGlb } from "../../../web/src/features/world/models/drawGlb";
 import { CREAM, GOLD, LAMP, RUST, TEAL, WOOD } from "../../../web/src/features/world/models/fixtures";
 import { KIT, type KitName } from "../../../web/src/features/world/models/kit";

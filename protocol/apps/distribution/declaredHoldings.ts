@@ -1,11 +1,6 @@
 import type { Log } from "ethers";
 import { DISTRIBUTIONS } from "../../abi/distributions";
-
-/** An account's initial token balance. Mirrors `QSCHolding` in `IQSC`. */
-export interface Holding {
-  readonly account: string;
-  readonly amount: bigint;
-}
+import type { Holding } from "../../token/allocation";
 
 /**
  * Returns the initial holdings to pass to `createQSC` in order to fund a distribution. They are read from the logs of

@@ -2,8 +2,9 @@ import { formatUnits, parseUnits, toUtf8Bytes } from "ethers";
 import * as z from "zod";
 import type { Allocation } from "../../token/allocation";
 
-/** The limits that the `Distributions` contract enforces. */
+/** The maximum number of allocations that the `Distributions` contract accepts. */
 const MAX_ALLOCATIONS = 16;
+/** The maximum length of a label that the `Distributions` contract accepts. */
 const MAX_LABEL_BYTES = 40;
 const DAY_SECONDS = 86_400;
 const SHARE_DECIMALS = 6;

@@ -12,12 +12,6 @@ export const POLL_LIMITS = {
   choiceBytes: 100,
 } as const;
 
-/**
- * The path of a site's keeper service. `GET` returns the keeper's `payee`. A `POST` to `/polls` under this path submits
- * the calldata (`data`) of a `register` or `vote` call.
- */
-export const KEEPER_PATH = "/keeper";
-
 /** Names of `IPolls.Stage`, by their numbers. */
 export const STAGES = ["registration", "voting", "ended"] as const;
 export type Stage = (typeof STAGES)[number];

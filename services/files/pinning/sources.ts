@@ -10,7 +10,7 @@ import { WORLD } from "../../../protocol/abi/world";
 import { GRID_RADIUS, type GridParcel } from "../../../protocol/api/grid";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
 import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
-import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/apps/world/scene";
+import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/files/scene";
 import { within } from "../../../runtime/async/abort";
 import { HttpError, rpcUnavailable } from "../../../runtime/http/httpError";
 import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
@@ -19,8 +19,9 @@ import type { Log } from "../../../runtime/log/log";
 const READ_MS = 8_000;
 const GRID_MS = 3_000;
 const MAX_RESPONSE_BYTES = 1_000_000;
-/** Rows per page, and maximum number of pages per list. Together they are enough to list every parcel. */
+/** Rows per page. */
 export const PAGE_ROWS = 100;
+/** Maximum number of pages per list, which is enough to list every parcel. */
 export const MAX_PAGES = 1_000;
 /** Maximum number of seconds for which a page request is retried while the indexer rate-limits it. */
 const LIMITED_SECONDS = 10;

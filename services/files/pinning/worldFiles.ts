@@ -3,14 +3,7 @@ import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
-import {
-  EDGE,
-  MAX_BYTES,
-  parseFile,
-  sceneSchema,
-  userCreationSchema,
-  type Scene,
-} from "../../../protocol/apps/world/scene";
+import { EDGE, MAX_BYTES, parseFile, sceneSchema, userCreationSchema, type Scene } from "../../../protocol/files/scene";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { FileStore } from "../store/fileStore";
 import { blocked, placeOf, type Bans } from "./bans";
@@ -47,7 +40,8 @@ export class WorldFiles {
    * reference.
    */
   async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
-    const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
+    const wants: (readonly Want[])[] = [];
+    const banned: (readonly Want[])[] = [];
     const { parcels, creations, listings } = this.catalog;
     for (const parcel of parcels.values()) {
       (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));

@@ -3,19 +3,18 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import type { WholeMessage } from "../../../protocol/api/indexerApi";
-import type { ChainLog, Clock, LogPage, VerifiedBlock } from "../../../runtime/ports";
+import type { ChainLog, Clock, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
 import { sortLogs } from "../../../runtime/chain/logs/logQuery";
-import { SwapRouter } from "../../../sdk/chain/swapRouter";
+import type { LogDeriver } from "../app";
+import { APPS } from "../apps/apps";
 import { logsUpTo, type ChainSource } from "../chainSource";
 import { Changes } from "../changes";
 import { CONTRACTS, handlersOf, subjectsOf } from "./contracts";
 import { decodeLog, decodeAnyLog } from "./decodeLog";
-import { Swaps } from "../apps/swap/swaps";
 import { eventKey } from "../entities";
 import { type Occurrence, dispatch } from "../handlers/handler";
 import { chunksOf, type IndexerStore } from "../indexerStore";
 import { messageOf } from "../handlers/laneHandlers";
-import { EAS_TOPICS } from "../apps/eas/easHandlers";
 
 const HEADERS_AT_ONCE = 16;
 const MAX_SEEN = 100;
@@ -31,7 +30,7 @@ export class ChainFollower {
    */
   seen: readonly WholeMessage[] = [];
   private isCurrent = false;
-  private swaps: Swaps | undefined;
+  private readonly derivers: readonly LogDeriver[];
 
   constructor(
     private readonly chain: ChainSource,
@@ -40,7 +39,9 @@ export class ChainFollower {
       readonly gateways: Occurrence["gateways"];
       readonly clock: Pick<Clock, "now">;
     },
-  ) {}
+  ) {
+    this.derivers = APPS.flatMap((app) => app.deriver?.(chain) ?? []);
+  }
 
   /** Indexes the next range of blocks atomically. Returns true if more finalized blocks are waiting. */
   async step(signal: AbortSignal): Promise<boolean> {
@@ -93,7 +94,7 @@ export class ChainFollower {
   }
 
   private async read(from: bigint, final: VerifiedBlock, changes: Changes, signal: AbortSignal) {
-    const { chainId, contracts, lockboxes } = this.chain.config;
+    const { chainId, contracts, external, lockboxes } = this.chain.config;
     const tokens = await this.deps.store.entitiesUnder("token", `${chainId}:`);
     const names = new Map([
       ...Object.entries(contracts)
@@ -102,18 +103,22 @@ export class ChainFollower {
       ...lockboxes.map((address) => [address, "Lockbox"] as const),
       ...[...tokens].map(([address, { contract }]) => [address, contract] as const),
     ]);
-    const eas = this.chain.config.external.EAS?.address;
-    const attested = eas ? await this.chain.logs([eas], from, final.number, signal, EAS_TOPICS) : undefined;
-    const known = await this.addLogs(attested ?? { logs: [], to: final.number }, [...names.keys()], from, signal);
-    const created = known.logs
+    const addLogs = (page: LogPage, addresses: readonly string[], topics?: LogFilter["topics"]): Promise<LogPage> =>
+      this.addLogs(page, addresses, from, signal, topics);
+    const filtered = Object.entries(external).filter(([name]) => CONTRACTS[name]?.topics !== undefined);
+    let page: LogPage = { logs: [], to: final.number };
+    for (const [name, { address }] of filtered) page = await addLogs(page, [address], CONTRACTS[name]?.topics);
+    page = await addLogs(page, [...names.keys()]);
+    const created = page.logs
       .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))
       .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token] : []));
-    const ours = await this.addLogs(known, created, from, signal);
+    page = await addLogs(page, created);
     for (const address of created) names.set(address, "QSC");
     this.chain.watched = [...names.keys()];
-    // EAS is not watched, because other applications' attestations would appear in most blocks.
-    if (eas) names.set(eas, "EAS");
-    const { logs, to } = await this.addSwaps(ours, names, from, final, signal);
+    // These contracts are not watched, because other projects' events would appear in most blocks.
+    for (const [name, { address }] of filtered) names.set(address, name);
+    for (const derive of this.derivers) page = await derive(page, { final, names, addLogs }, signal);
+    const { logs, to } = page;
     for (const address of new Set(logs.map((log) => log.address))) {
       const contract = names.get(address) as string;
       if (!TOKENS.includes(contract) || tokens.has(address)) continue;
@@ -130,7 +135,6 @@ export class ChainFollower {
     const shared = {
       changes,
       transfers: new Map(),
-      definitions: new Map(),
       gateways: this.deps.gateways,
       now: this.now(),
     };
@@ -144,7 +148,7 @@ export class ChainFollower {
     log: ChainLog,
     contract: string,
     time: number,
-    shared: Pick<Occurrence, "changes" | "transfers" | "definitions" | "gateways" | "now">,
+    shared: Pick<Occurrence, "changes" | "transfers" | "gateways" | "now">,
   ): void {
     const { chainId, position } = this.chain.config;
     const known = CONTRACTS[contract];
@@ -170,38 +174,18 @@ export class ChainFollower {
     shared.changes.add(event, subjects);
   }
 
-  /** Adds the logs of more contracts to a page. The resulting page ends at the last block that all responses cover. */
+  /** See `BlockRange.addLogs`. */
   private async addLogs(
     page: LogPage,
     addresses: readonly string[],
     from: bigint,
     signal: AbortSignal,
+    topics?: LogFilter["topics"],
   ): Promise<LogPage> {
     // A filter without addresses would match all logs.
     if (addresses.length === 0) return page;
-    const { logs, to } = await this.chain.logs(addresses, from, page.to, signal);
+    const { logs, to } = await this.chain.logs(addresses, from, page.to, signal, topics);
     return { logs: sortLogs([...logsUpTo(page.logs, to), ...logs]), to };
-  }
-
-  /** Adds `Swapped` events to a page, and registers the swap router in `names`. */
-  private async addSwaps(
-    page: LogPage,
-    names: Map<string, string>,
-    from: bigint,
-    final: VerifiedBlock,
-    signal: AbortSignal,
-  ): Promise<LogPage> {
-    const { contracts, external } = this.chain.config;
-    if (external.SwapRouter === undefined || contracts.COSToken === undefined) return page;
-    this.swaps ??= new Swaps(external.SwapRouter.address, contracts.COSToken.address);
-    const swaps = this.swaps;
-    names.set(swaps.router, "SwapRouter");
-    const router = new SwapRouter(swaps.router, swaps.cos, (to, data) =>
-      this.chain.reader.callAt(to, data, final, signal),
-    );
-    const pools = await swaps.poolsIn(page.logs, (address) => names.get(address) === "QSC", router);
-    const { logs, to } = await this.addLogs(page, pools, from, signal);
-    return { logs: swaps.join(logs), to };
   }
 
   private async timesOf(blocks: readonly bigint[], signal: AbortSignal): Promise<ReadonlyMap<bigint, number>> {

@@ -1,7 +1,6 @@
 import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import type { AbiTypes, EventName } from "../../../protocol/contractAbi";
 import type { IndexedEvent, IndexedMessage, Place } from "../../../protocol/api/indexerApi";
-import type { IndexedCreation } from "../../../protocol/apps/world/worldApi";
 import type { Changes } from "../changes";
 
 /**
@@ -21,8 +20,6 @@ export interface Occurrence<Field = never> extends Omit<IndexedEvent, "args"> {
   readonly number: (name: Field) => number;
   /** Token transfers carried by the cross-chain messages in the current range of blocks, by message ID. */
   readonly transfers: Map<string, NonNullable<IndexedMessage["transfer"]>>;
-  /** Items that were defined in the current range of blocks, by item ID. */
-  readonly definitions: Map<string, Pick<IndexedCreation, "uri" | "cap" | "bound">>;
   /** Gateways of the indexed chains, by chain id. */
   readonly gateways: ReadonlyMap<number, string>;
   /** Unix seconds at which the block was read. */

@@ -184,11 +184,9 @@ export async function deleteHistory(store: IndexerStore, before: string, max: nu
     }
     await store.query("delete from indexer_pages where id = ?", [page.id]);
   }
-  await store.deleteUnpagedLayer2Events(before, max);
 }
 
-/** First byte of a replay that was stored before replays were compressed. It starts the JSON object. */
-const UNCOMPRESSED = "{".charCodeAt(0);
+/** The first byte of a stored replay, which identifies its format. */
 const COMPRESSED = Buffer.of(1);
 
 /** Encodes the data that a browser needs to re-execute a batch, for the table `indexer_replays`. */
@@ -200,7 +198,6 @@ export async function encodeReplay(data: unknown): Promise<Buffer> {
 export async function findReplay(store: IndexerStore, id: string): Promise<ReplayData | undefined> {
   const [row] = await store.query<Pick<PageRow, "body">>("select body from indexer_replays where id = ?", [id]);
   if (row === undefined) return undefined;
-  const stored = Buffer.from(row.body);
-  const json = stored[0] === UNCOMPRESSED ? stored : await promisify(inflateRaw)(stored.subarray(1));
+  const json = await promisify(inflateRaw)(Buffer.from(row.body).subarray(COMPRESSED.length));
   return JSON.parse(json.toString()) as ReplayData;
 }

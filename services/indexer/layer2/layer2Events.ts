@@ -39,7 +39,11 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   const args = fieldsOf(action);
   args.result = RESULT_NAMES.get(step.result);
   const subjects: string[] = [];
-  if (given.kind === "Forced") subjects.push((args.forcedBy = toJson(given.sender)));
+  if (given.kind === "Forced") {
+    const forcedBy = toJson(given.sender);
+    args.forcedBy = forcedBy;
+    subjects.push(forcedBy);
+  }
   const gains: object[] = [];
   const touched = replay.takeStep();
   const transaction =
@@ -49,7 +53,9 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     const signer = signingOf(before, transaction)?.address;
     if (signer !== undefined) {
       args.signerSlot = transaction.signerSlot ?? 0;
-      subjects.push((args.signer = toJson(signer)));
+      const address = toJson(signer);
+      args.signer = address;
+      subjects.push(address);
     }
   }
   for (const [index, before] of touched) {
@@ -64,7 +70,10 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     if ("gameId" in leaf && !action.kind.startsWith("Session")) subjects.push(`game:${leaf.gameId}`);
     if (leaf.kind.endsWith("Exit")) args.exit = index;
     if ("receiver" in leaf) subjects.push(toJson(leaf.receiver));
-    if (leaf.kind === "Exit") subjects.push(`exit:${(args.exitHash = keccak256(encodeLeaf(leaf)))}`);
+    if (leaf.kind === "Exit") {
+      args.exitHash = keccak256(encodeLeaf(leaf));
+      subjects.push(`exit:${args.exitHash}`);
+    }
     if (leaf.kind === "Balance") {
       const amount = leaf.amount - (before?.kind === "Balance" ? before.amount : 0n);
       if (amount !== 0n) gains.push({ owner, asset: leaf.asset, amount: `${amount}` });

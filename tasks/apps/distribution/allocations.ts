@@ -3,11 +3,12 @@ import { ZeroAddress, formatUnits } from "ethers";
 import { parse } from "yaml";
 import type { ContractTypes } from "../../../deploy/contracts";
 import { AccountRules } from "../../../deploy/parameters/accounts";
-import type { Allocation } from "../../../protocol/token/allocation";
-import { declaredHoldings, type Holding } from "../../../protocol/apps/distribution/declaredHoldings";
+import type { Allocation, Holding } from "../../../protocol/token/allocation";
+import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { parseDistribution, type Distribution } from "../../../protocol/apps/distribution/distributionFile";
 import { formatTime } from "../../explain";
 import { openDeployment } from "../../openDeployment";
+import type { SupplyPlanReader } from "../../qsc/supplyPlan";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
@@ -18,6 +19,14 @@ export async function openDistributions(session: Session): Promise<ContractTypes
   if (distributions !== undefined) return distributions;
   throw missingApplication(session, "distribution");
 }
+
+export const readSupplyPlan: SupplyPlanReader = async (session, file, decimals) => {
+  const distribution = await readDistribution(session, file, decimals);
+  return {
+    supply: distribution.supply,
+    declare: (symbol) => declareDistribution(session, { symbol, decimals }, distribution),
+  };
+};
 
 /** Reads a YAML file of token allocations and resolves each beneficiary to an address. */
 export async function readDistribution(session: Session, file: string, decimals: bigint): Promise<Distribution> {
@@ -43,7 +52,7 @@ export async function readDistribution(session: Session, file: string, decimals:
  * Declares a token distribution on chain, which creates its wallets without funding them. Returns the initial balances
  * that the token must be issued with to fund those wallets.
  */
-export async function declareDistribution(
+async function declareDistribution(
   session: Session,
   { symbol, decimals }: { readonly symbol: string; readonly decimals: bigint },
   { supply, allocations }: Distribution,

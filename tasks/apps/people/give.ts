@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { labelsOf, nodeOf } from "../../../protocol/apps/people/names";
+import { labelsOf, nodeOf } from "../../../protocol/names";
 import { parseName } from "../../namedAccounts";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";

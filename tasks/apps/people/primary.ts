@@ -1,6 +1,6 @@
 import { ZeroHash } from "ethers";
 import { task } from "hardhat/config";
-import { nodeOf } from "../../../protocol/apps/people/names";
+import { nodeOf } from "../../../protocol/names";
 import { parseName } from "../../namedAccounts";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";

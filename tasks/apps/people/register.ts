@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ZeroAddress, hexlify, randomBytes } from "ethers";
 import { task } from "hardhat/config";
 import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
-import { labelsOf, nodeOf } from "../../../protocol/apps/people/names";
+import { labelsOf, nodeOf } from "../../../protocol/names";
 import { showCOS } from "../../currency";
 import { parseName } from "../../namedAccounts";
 import { openCOS } from "../../openDeployment";

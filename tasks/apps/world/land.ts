@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { WORLD } from "../../../protocol/abi/world";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { digestOf, type FileId } from "../../../protocol/files/cid";
-import { EDGE, MAX_BYTES, parseFile, sceneSchema } from "../../../protocol/apps/world/scene";
+import { EDGE, MAX_BYTES, parseFile, sceneSchema } from "../../../protocol/files/scene";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
@@ -45,7 +45,7 @@ withCommonParams(task("world:build", "Sets the scene of a parcel that you own"))
     const bytes = await readBytes("scene", args.scene, MAX_BYTES.json);
     if (parseFile(sceneSchema, bytes) === undefined) {
       throw new TaskError(
-        `The file ${args.scene} is not a scene. See protocol/apps/world/scene.ts for the format and limits.`,
+        `The file ${args.scene} is not a scene. See protocol/files/scene.ts for the format and limits.`,
       );
     }
     const file = fileIdOf(bytes);

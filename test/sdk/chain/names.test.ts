@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { BrowserProvider } from "ethers";
 import { ethers, network } from "hardhat";
-import { nodeOf } from "../../../protocol/apps/people/names";
+import { nodeOf } from "../../../protocol/names";
 import { addressOf } from "../../../sdk/chain/addressOf";
 import { namesNetwork } from "../../../sdk/chain/namesNetwork";
 import type { SdkError } from "../../../sdk/errors";

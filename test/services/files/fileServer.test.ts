@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
-import { MAX_BYTES, jsonFile } from "../../../protocol/apps/world/scene";
+import { MAX_BYTES, jsonFile } from "../../../protocol/files/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { anonymousClient } from "../../../runtime/http/client";
 import { Allowance, LARGE_DOWNLOADS } from "../../../services/files/allowance";

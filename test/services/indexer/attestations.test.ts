@@ -6,11 +6,12 @@ import type { ChainSource } from "../../../services/indexer/chainSource";
 import { Changes } from "../../../services/indexer/changes";
 import type { OccurrenceOf } from "../../../services/indexer/handlers/handler";
 import { EAS_HANDLERS } from "../../../services/indexer/apps/eas/easHandlers";
+import { EAS_APP } from "../../../services/indexer/apps/eas/app";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 describe("An attestation whose reading has failed", () => {
   it("is tried again before a flood of later ones", async () => {
-    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined, [EAS_APP]);
     const asked = [] as string[];
     const log = createLog({ operator: "test", level: "error" }, process.stdout);
     const home = {

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { declaredHoldings, type Holding } from "../../../protocol/apps/distribution/declaredHoldings";
+import type { Holding } from "../../../protocol/token/allocation";
+import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { deployDistributions } from "../../support/contracts/distributions";
 import { LOCAL, paramsOf } from "../../support/contracts/qsc";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";

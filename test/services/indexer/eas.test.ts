@@ -16,7 +16,9 @@ import { runIndexer, type RunningIndexer } from "../../support/scenes/runningInd
 const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid }) => uid), ...forks.map(shapeOf)];
 
 describe("Records, in the index and for a reader who does not trust it", () => {
-  let [scene, endpoint, indexer] = [] as unknown as [EasScene, InProcessEndpoint, RunningIndexer];
+  let scene: EasScene;
+  let endpoint: InProcessEndpoint;
+  let indexer: RunningIndexer;
   let servedLogs = "";
   let rejectedText = "";
   async function list(query: string): Promise<EasAttestationPage> {

@@ -52,7 +52,6 @@ describe("The index's stream", () => {
       let hasAll = false;
       const rest = first(201).then(() => {
         hasAll = true;
-        return hasAll;
       });
       // Each of these is served in a later round, after the first listener's turn.
       for (const client of ["10.0.0.2", "10.0.0.3"]) await (await listen(client))(200);

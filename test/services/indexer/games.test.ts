@@ -34,7 +34,6 @@ const event =
         now: 1,
         subjects: [],
         transfers: new Map(),
-        definitions: new Map(),
         gateways: new Map(),
         text: (field) => `${args[field]}`,
         number: (field) => Number(args[field]),

@@ -1,13 +1,11 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import type { IndexedEvent } from "../../../protocol/api/indexerApi";
-import { migrate } from "../../../runtime/sql/migrate";
-import { openEngine } from "../../../runtime/sql/openEngine";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { eventsAfter, eventsOf, type EventFilter } from "../../../services/indexer/api/queries/events";
 import { Changes } from "../../../services/indexer/changes";
 import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/entities";
-import { IndexerStore, indexerSchema } from "../../../services/indexer/indexerStore";
+import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { HistoryWriter, deleteHistory, encodeReplay, findReplay } from "../../../services/indexer/layer2/history";
 import { expectDeepEqual } from "../../support/expectDeepEqual";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
@@ -20,7 +18,7 @@ interface Indexed {
 
 const HOME = 56;
 const ignore = (): void => undefined;
-/** Events per batch. The sizes lie on both sides of the page size. The first batch is stored without pages. */
+/** Events per batch. The sizes lie on both sides of the page size. */
 const SIZES = [3, 1, 16, 17, 0, 40, 33];
 
 function eventAt(chainId: number, block: number, index: number): Indexed {
@@ -70,19 +68,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         server === undefined
           ? { sqlite: `${temporaryFolder("history-")}/indexer.sqlite` }
           : { postgres: await server.createDatabase(`history${databases++}`) };
-      const engine = openEngine(at, ignore);
-      const schema = indexerSchema(engine.kind);
-      const oldReplay = `insert into indexer_entities values ('replay', 'old', '{"text":"棋"}')`;
-      const migrations = schema.migrations
-        .slice(0, 1)
-        .map((first) => ({ ...first, statements: [...first.statements, oldReplay] }));
-      await migrate(engine, { ...schema, migrations }).finally(() => engine.close());
       store = await IndexerStore.open(at, "", ignore);
       const changes = new Changes();
-      const [unpaged = [], ...paged] = BATCHES;
-      for (const { event, subjects } of [...ON_CHAIN, ...unpaged]) changes.add(event, subjects);
-      for (const [index, batch] of paged.entries()) {
-        const writer = new HistoryWriter(changes, index + 2);
+      for (const { event, subjects } of ON_CHAIN) changes.add(event, subjects);
+      for (const [index, batch] of BATCHES.entries()) {
+        const writer = new HistoryWriter(changes, index + 1);
         for (const { event, subjects } of batch) writer.add(event, subjects);
         writer.finish();
       }
@@ -129,8 +119,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     it("deletes expired events a bounded number at a time, and leaves no term behind", async () => {
       const before = eventKey(6, 0, 0, 0);
       await deleteHistory(store, before, 32);
-      expect((await listAll(store, { chain: LAYER2 }, 100))[0]?.block).to.equal(4);
-      await deleteHistory(store, before, 32);
+      expect((await listAll(store, { chain: LAYER2 }, 100))[0]?.block).to.equal(3);
+      await deleteHistory(store, before, 48);
       const retained = ALL.filter(({ event }) => event.chainId === HOME || event.block >= 6);
       expectDeepEqual(await listAll(store, { subject: "leaf:1" }, 100), expected({}, retained));
       expect(
@@ -140,8 +130,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
     it("reads compressed replays, and those from before the migration", async () => {
       await store.insert("replays", [["new", await encodeReplay({ text: "棋" })]]);
-      const found = await Promise.all(["old", "new", "none"].map((name) => findReplay(store, name)));
-      expect(found).to.deep.equal([{ text: "棋" }, { text: "棋" }, undefined]);
+      const found = await Promise.all(["new", "none"].map((name) => findReplay(store, name)));
+      expect(found).to.deep.equal([{ text: "棋" }, undefined]);
     });
   });
 }

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
-import { nodeOf } from "../../../protocol/apps/people/names";
+import { nodeOf } from "../../../protocol/names";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { buyName } from "../../support/scenes/buyName";
 import { deployHome } from "../../support/scenes/deployment";

@@ -6,8 +6,6 @@ import { conditionsOf, type Overview } from "../../../services/indexer/api/queri
 import { csvOf } from "../../../services/indexer/api/csv";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
-import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/entities";
-import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 describe("The index's decoder", () => {
   let count = 0;
@@ -54,29 +52,6 @@ describe("The index's files", () => {
   it("quote cells of CSV, and disarm formulas", () => {
     expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
     expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
-  });
-});
-
-describe("The index's store", () => {
-  it("deletes layer 2's oldest unpaged events with their subjects, a bounded number at a time", async () => {
-    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
-    const keys = [eventKey(1, 0, 1, 0), ...[1, 2, 3, 4].map((time) => eventKey(time, LAYER2_POSITION, time, 0))];
-    await store.insert(
-      "events",
-      keys.map((key, at) => [key, at === 0 ? 56 : LAYER2, "", "", ""]),
-    );
-    await store.insert(
-      "subjects",
-      keys.map((key) => ["leaf:1", "", key]),
-    );
-    for (const firstRetained of [3, 4]) {
-      await store.deleteUnpagedLayer2Events(eventKey(4, 0, 0, 0), 2);
-      for (const table of ["indexer_events", "indexer_subjects"]) {
-        const rows = await store.query<{ key: string }>(`select key from ${table} order by key`);
-        expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstRetained)]);
-      }
-    }
-    await store.close();
   });
 });
 

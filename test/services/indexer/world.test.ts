@@ -19,8 +19,11 @@ const lower = ({ address }: HardhatEthersSigner): string => address.toLowerCase(
 
 describe("The index of the world", () => {
   let deployment: Deployment;
-  let [world, files] = [] as unknown as [World, Files];
-  let [ada, bob, arbiter] = [] as unknown as [HardhatEthersSigner, HardhatEthersSigner, HardhatEthersSigner];
+  let world: World;
+  let files: Files;
+  let ada: HardhatEthersSigner;
+  let bob: HardhatEthersSigner;
+  let arbiter: HardhatEthersSigner;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
   let land: bigint;

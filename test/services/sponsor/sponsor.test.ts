@@ -7,7 +7,7 @@ import type { Deployment } from "../../../deploy/deployment";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
 import { nameConsent } from "../../../protocol/apps/people/nameClaims";
-import { nodeOf } from "../../../protocol/apps/people/names";
+import { nodeOf } from "../../../protocol/names";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { RESERVE_GAS } from "../../../relayer/app/checks/balanceCheck";

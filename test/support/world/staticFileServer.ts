@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { type FileId } from "../../../protocol/files/cid";
-import { jsonFile, type Scene } from "../../../protocol/apps/world/scene";
+import { jsonFile, type Scene } from "../../../protocol/files/scene";
 
 /** A host that serves whatever it is given, as a stranger's may. */
 export class StaticFileServer {

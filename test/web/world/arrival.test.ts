@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { PITCH_METRES } from "../../../protocol/apps/world/scene";
+import { PITCH_METRES } from "../../../protocol/files/scene";
 import type { Pose } from "../../../protocol/nostr/nostr";
 import { freePlace } from "../../../web/src/features/world/talk/arrival";
 

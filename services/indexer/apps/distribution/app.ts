@@ -1,5 +1,6 @@
 import { DISTRIBUTIONS } from "../../../../protocol/abi/distributions";
 import type { IndexerApp } from "../../app";
+import "./entities";
 import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS, ISSUE_HANDLERS } from "./distributionHandlers";
 import { DISTRIBUTION_ROUTES } from "./distributionRoutes";
 

@@ -1,6 +1,7 @@
 import { BRIDGED_ITEMS, type BridgedItemsAbi } from "../../../../protocol/abi/bridgedItems";
 import { ITEM_LOCKBOX, type ItemLockboxAbi } from "../../../../protocol/abi/itemLockbox";
 import type { IndexerApp, Naming } from "../../app";
+import "./entities";
 import { ITEM_BRIDGE_HANDLERS } from "./itemBridgeHandlers";
 import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
 

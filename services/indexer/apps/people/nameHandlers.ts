@@ -1,6 +1,6 @@
 import { ZeroAddress, ZeroHash, toBeHex } from "ethers";
 import type { NamesAbi } from "../../../../protocol/abi/names";
-import { outlineOf } from "../../../../protocol/apps/people/names";
+import { outlineOf } from "../../../../protocol/names";
 import type { Handlers } from "../../handlers/handler";
 
 /** Handlers of `Names`. */

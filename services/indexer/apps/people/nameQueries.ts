@@ -1,5 +1,5 @@
 import type { IndexedName, ShownNames } from "../../../../protocol/apps/people/namesApi";
-import { ensName, nodeOf, outlineOf } from "../../../../protocol/apps/people/names";
+import { ensName, nodeOf, outlineOf } from "../../../../protocol/names";
 import type { Indexer } from "../../route";
 
 /** Returns the primary name of each account that has set one and still owns it. */

@@ -3,7 +3,9 @@ import { SWAPPED } from "../../../../protocol/abi/swapped";
 import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
 import { SWAP_PAIR } from "../../../../protocol/abi/swapPair";
 import type { ChainLog } from "../../../../runtime/ports";
-import type { SwapRouter } from "../../../../sdk/chain/swapRouter";
+import { SwapRouter } from "../../../../sdk/chain/swapRouter";
+import type { LogDeriver } from "../../app";
+import type { ChainSource } from "../../chainSource";
 import { decodeLog } from "../../chains/decodeLog";
 
 const TRANSFER = COS_TOKEN.getEvent("Transfer").topicHash;
@@ -85,4 +87,18 @@ export class Swaps {
       output: { tokenOut: tokens[bought] as string, amountOut: BigInt(args[`amount${bought}Out`]) },
     };
   }
+}
+
+/** Returns the function that adds `Swapped` events to a chain's logs, if the chain has COS and a swap router. */
+export function swapDeriver(chain: ChainSource): LogDeriver | undefined {
+  const { contracts, external } = chain.config;
+  if (external.SwapRouter === undefined || contracts.COSToken === undefined) return undefined;
+  const swaps = new Swaps(external.SwapRouter.address, contracts.COSToken.address);
+  return async (page, { final, names, addLogs }, signal) => {
+    names.set(swaps.router, "SwapRouter");
+    const router = new SwapRouter(swaps.router, swaps.cos, (to, data) => chain.reader.callAt(to, data, final, signal));
+    const pools = await swaps.poolsIn(page.logs, (address) => names.get(address) === "QSC", router);
+    const { logs, to } = await addLogs(page, pools);
+    return { logs: swaps.join(logs), to };
+  };
 }

@@ -5,7 +5,9 @@ import type { WorldAbi } from "../../../../protocol/abi/world";
 import { MAX_URI_CHARACTERS } from "../../../../protocol/apps/world/worldApi";
 import { fileAt } from "../../../../protocol/files/cid";
 import type { Changes } from "../../changes";
-import { ALL, complaintId, parcelId, plus, creationId, type Entities } from "../../entities";
+import { plus, type Entities } from "../../entities";
+import { ALL, complaintId, creationId, parcelId } from "./entities";
+import type { IndexedCreation } from "../../../../protocol/apps/world/worldApi";
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
 const SERIAL_BITS = 128;
@@ -21,11 +23,21 @@ function move(changes: Changes, id: string, value: string, to: string): void {
   });
 }
 
+type Definition = Pick<IndexedCreation, "uri" | "cap" | "bound">;
+const definitions = new WeakMap<Changes, Map<string, Definition>>();
+
+/** Returns the items that were defined in the range of blocks that `changes` belongs to, by item ID. */
+function definitionsIn(changes: Changes): Map<string, Definition> {
+  const defined = definitions.get(changes) ?? new Map<string, Definition>();
+  definitions.set(changes, defined);
+  return defined;
+}
+
 /** Handlers of `GameAssets`. */
 export const ASSET_HANDLERS: Handlers<GameAssetsAbi> = {
-  ItemDefined({ definitions, args, text }) {
+  ItemDefined({ changes, args, text }) {
     const uri = text("uri").length > MAX_URI_CHARACTERS ? "" : text("uri");
-    definitions.set(text("itemId"), { uri, cap: text("cap"), bound: args.bound === true });
+    definitionsIn(changes).set(text("itemId"), { uri, cap: text("cap"), bound: args.bound === true });
   },
   TransferSingle: ({ changes, text }) => move(changes, text("id"), text("value"), text("to")),
   TransferBatch({ changes, args, text }) {
@@ -46,12 +58,12 @@ export const WORLD_HANDLERS: Handlers<WorldAbi> = {
     const scene = number("size") === 0 ? undefined : fileAt(text("digest"), number("size"));
     changes.update("parcel", parcelId(number("x"), number("y")), (parcel) => parcel && { ...parcel, scene });
   },
-  CreationPriced({ changes, definitions, text }) {
+  CreationPriced({ changes, text }) {
     const id = text("itemId");
     const creator = text("creator");
     const price = text("price");
     // Publishing a creation defines its item in the same transaction.
-    const defined = definitions.get(id);
+    const defined = definitionsIn(changes).get(id);
     changes.update("creation", creationId(id), (creation) =>
       creation === undefined ? defined && { id, creator, price, sold: "0", ...defined } : { ...creation, price },
     );

@@ -1,7 +1,8 @@
 import { toBeHex } from "ethers";
 import type { IndexedComplaint, IndexedParcel, IndexedCreation } from "../../../../protocol/apps/world/worldApi";
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
-import { creationId, type Entities } from "../../entities";
+import type { Entities } from "../../entities";
+import { creationId } from "./entities";
 import { chunksOf } from "../../indexerStore";
 import { chainTime, type Indexer } from "../../route";
 

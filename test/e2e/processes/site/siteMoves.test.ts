@@ -17,7 +17,8 @@ import type { SqlEngine, StoreLocation } from "../../../../runtime/sql/sqlEngine
 import { openSqlite } from "../../../../runtime/sql/sqlite";
 import { BOTS_SCHEMA } from "../../../../services/bots/botTables";
 import { IDENTITY_SCHEMA } from "../../../../services/identity/records";
-import { indexerSchema } from "../../../../services/indexer/indexerStore";
+import { APPS } from "../../../../services/indexer/apps/apps";
+import { IndexerStore } from "../../../../services/indexer/indexerStore";
 import { NOSTR_SCHEMA } from "../../../../services/nostr/storage/eventStore";
 import { PUSH_SCHEMA } from "../../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../../services/sponsor/sponsorTables";
@@ -113,7 +114,7 @@ describe("Moving a site to PostgreSQL", () => {
     template = configured(temporaryFolder("site-"));
     const { indexer, nostr, identity, sponsor, sequencer, bots, push, chains, rollup } = template;
     for (const { store } of [sponsor.relayer, sequencer!]) await (await Store.open(store)).close();
-    await using(indexer.store, (engine) => migrate(engine, indexerSchema("sqlite")));
+    await (await IndexerStore.open(indexer.store, "", () => undefined, APPS)).close();
     await using(nostr.store, (engine) => migrate(engine, NOSTR_SCHEMA));
     await using(identity.store, (engine) => migrate(engine, IDENTITY_SCHEMA));
     await using(sponsor.relayer.store, (engine) => migrate(engine, SPONSOR_SCHEMA));

@@ -1,4 +1,5 @@
-import { KEEPER_PATH, consentData, pollSecretData } from "../../../../protocol/apps/polls/polls";
+import { KEEPER_PATH } from "../../../../protocol/api/keeper";
+import { consentData, pollSecretData } from "../../../../protocol/apps/polls/polls";
 import { ServerError, ask } from "../../../../sdk/site/server";
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../../account/ownerSecret";

@@ -2,7 +2,7 @@ import { computed, signal } from "@preact/signals";
 import * as v from "valibot";
 import { isSinglePlayer } from "../../../../protocol/api/hostedGames";
 import type { Pose } from "../../../../protocol/nostr/nostr";
-import { PITCH_METRES, whole, type Scene } from "../../../../protocol/apps/world/scene";
+import { PITCH_METRES, whole, type Scene } from "../../../../protocol/files/scene";
 import type { Server } from "../../../../sdk/site/server";
 import { i18n, t } from "../../ui/language";
 import { ARRIVAL, askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";

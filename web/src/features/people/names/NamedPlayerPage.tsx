@@ -1,4 +1,4 @@
-import { ensName } from "../../../../../protocol/apps/people/names";
+import { ensName } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { currentSite } from "../../../chain/currentSite";
 import { holderOfName, likenessOf } from "./names";

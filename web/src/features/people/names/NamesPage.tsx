@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
-import { labelsOf } from "../../../../../protocol/apps/people/names";
+import { labelsOf } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { NAME_LOOKUP } from "../../../../../protocol/abi/nameLookup";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
-import { labelFault, labelsOf, meansAddress, nodeOf } from "../../../../../protocol/apps/people/names";
+import { labelFault, labelsOf, meansAddress, nodeOf } from "../../../../../protocol/names";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { t } from "../../../ui/language";

@@ -1,7 +1,7 @@
 import "../world.css";
 import { useSignal, type Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/apps/world/scene";
+import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/files/scene";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { useCachedQuery } from "../../../chain/queries";

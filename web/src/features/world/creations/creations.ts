@@ -2,7 +2,7 @@ import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedCreation } from "../../../../../protocol/apps/world/worldApi";
 import { cidIn } from "../../../../../protocol/files/cid";
 import { readAssetId } from "../../../../../protocol/game/assetId";
-import { MAX_BYTES, parseFile, userCreationSchema, type UserCreation } from "../../../../../protocol/apps/world/scene";
+import { MAX_BYTES, parseFile, userCreationSchema, type UserCreation } from "../../../../../protocol/files/scene";
 import { fetchBlock } from "../../../../../sdk/files/fetchFile";
 import { ask } from "../../../../../sdk/site/server";
 import { connectedAccount } from "../../../account/connectedAccount";

@@ -3,7 +3,7 @@ import { get, update } from "idb-keyval";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedCreation } from "../../../../../protocol/apps/world/worldApi";
 import { fileIdOf } from "../../../../../protocol/files/blocks";
-import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/apps/world/scene";
+import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/files/scene";
 import { LOCK_BYTES } from "../../../../../sdk/nostr/lock";
 import { ask } from "../../../../../sdk/site/server";
 import { UserFacingError, mayHaveGone } from "../../../ui/userFacingError";

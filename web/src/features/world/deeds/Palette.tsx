@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { Model } from "../../../../../protocol/apps/world/scene";
+import type { Model } from "../../../../../protocol/files/scene";
 import { t } from "../../../ui/language";
 import { MODEL_FILES, importModel } from "../models/importModel";
 import { KIT, KIT_NAMES, type KitName } from "../models/kit";

@@ -12,7 +12,7 @@ import {
   sceneSchema,
   type Model,
   type Scene,
-} from "../../../../../protocol/apps/world/scene";
+} from "../../../../../protocol/files/scene";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";

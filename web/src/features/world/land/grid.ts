@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import type { GridParcel } from "../../../../../protocol/api/grid";
 import { CID } from "../../../../../protocol/files/cid";
-import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../../protocol/apps/world/scene";
+import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../../protocol/files/scene";
 import { readAtMost } from "../../../../../sdk/files/fetchFile";
 
 /** How far south of a parcel's center a visitor arrives, as a fraction of the distance between two parcels. */

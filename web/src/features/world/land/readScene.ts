@@ -1,5 +1,5 @@
 import { Matrix4, Vector3 } from "three";
-import type { Model, Scene } from "../../../../../protocol/apps/world/scene";
+import type { Model, Scene } from "../../../../../protocol/files/scene";
 import { PARCEL, readModels, type Part } from "../models/readModels";
 import { ContentError } from "../models/contentError";
 

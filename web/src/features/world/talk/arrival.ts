@@ -1,4 +1,4 @@
-import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import type { Pose } from "../../../../../protocol/nostr/nostr";
 
 /** The distance between two visitors who arrive at the same place, in metres. */

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { CID, cidIn } from "../../../../../protocol/files/cid";
-import { MAX_BYTES, parseFile, whole } from "../../../../../protocol/apps/world/scene";
+import { MAX_BYTES, parseFile, whole } from "../../../../../protocol/files/scene";
 import { fetchBlock, fetchFile, type FileServers } from "../../../../../sdk/files/fetchFile";
 import { WEARABLE, readModels, type Part } from "../models/readModels";
 

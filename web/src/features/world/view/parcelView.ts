@@ -1,5 +1,5 @@
 import { Group, type Object3D } from "three";
-import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import { t } from "../../../ui/language";
 import { isPlaza } from "../land/grid";
 import type { Content } from "../land/land";

@@ -14,7 +14,7 @@ import {
   SphereGeometry,
   WebGLRenderer,
 } from "three";
-import { PARCEL_METRES, PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { PARCEL_METRES, PITCH_METRES } from "../../../../../protocol/files/scene";
 import type { Cell } from "../land/grid";
 import { free, painted } from "./meshes";
 

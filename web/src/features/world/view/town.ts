@@ -1,6 +1,6 @@
 import { Plane, Raycaster, Vector3, type Vector2 } from "three";
 import type { Pose } from "../../../../../protocol/nostr/nostr";
-import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
+import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
 import type { Content } from "../land/land";
 import { Controls } from "./controls";

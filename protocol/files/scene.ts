@@ -1,16 +1,14 @@
 import * as v from "valibot";
-import { CID } from "../../files/cid";
+import { CID } from "./cid";
 
 /*
  * The file formats that describe a parcel's scene and a user's creation in the virtual world (see the Cosmos Cyber
  * Reality paper). Lengths are in meters.
  */
 
-/**
- * The width of a parcel, and the distance between the centers of adjacent parcels, in meters. The gap between parcels
- * is a street.
- */
+/** The width of a parcel, in meters. */
 export const PARCEL_METRES = 16;
+/** The distance between the centers of adjacent parcels, in meters. The gap between parcels is a street. */
 export const PITCH_METRES = 20;
 /** The largest parcel coordinate. Coordinates range from `-EDGE` to `EDGE`. */
 export const EDGE = 150;

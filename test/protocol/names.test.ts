@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { namehash } from "ethers";
-import { ensName, labelFault, nodeOf, outlineOf } from "../../../protocol/apps/people/names";
-import { shownName } from "../../../protocol/api/shownName";
+import { ensName, labelFault, nodeOf, outlineOf } from "../../protocol/names";
+import { shownName } from "../../protocol/api/shownName";
 
 describe("A name", () => {
   it("has one ENS form, whose node is that of ERC-137", () => {
