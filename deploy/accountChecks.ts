@@ -79,7 +79,8 @@ export async function checkAccounts(
     accounts.set(address, account);
     return account;
   };
-  const [descriptions, cautions]: [string[], string[]] = [[], []];
+  const descriptions: string[] = [];
+  const cautions: string[] = [];
   for (const { key, address, need } of settings) {
     const isKnown = accounts.has(address);
     const account = await locate(address);

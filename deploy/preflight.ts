@@ -79,7 +79,8 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const accounts = await checkAccounts(provider, parameters, new AccountRules(deployer, parameters.live));
   await checkExternal(provider, parameters.apps);
   const addresses: Partial<Record<ContractName, string>> = {};
-  const [missing, present]: [ContractName[], ContractName[]] = [[], []];
+  const missing: ContractName[] = [];
+  const present: ContractName[] = [];
   let gas = 0n;
   let expectedGas = 0n;
   const factor = await repricingFactorOf(provider, deployer);

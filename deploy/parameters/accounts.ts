@@ -21,7 +21,12 @@ export class AccountRules {
     private readonly deployer: string,
     live: boolean,
   ) {
-    this.known = live ? (devAccounts ??= deriveDevAccounts()) : new Set();
+    if (live) {
+      devAccounts ??= deriveDevAccounts();
+      this.known = devAccounts;
+    } else {
+      this.known = new Set();
+    }
   }
 
   /**

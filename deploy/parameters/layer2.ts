@@ -66,11 +66,9 @@ const LOCAL_ROLLUP: Values = {
   cosDepositCap: parseEther("1000000000"),
 };
 
-/**
- * Sanity limits for the bond and the challenge period. A larger value is probably a typo, or was entered in wei or
- * seconds instead of BNB or days.
- */
+/** Sanity limit for the bond. A larger value is probably a typo, or was entered in wei instead of BNB. */
 const MAX_BOND = parseEther("10000");
+/** Sanity limit for the challenge period. A larger value is probably a typo, or is in seconds instead of days. */
 const MAX_CHALLENGE_SECONDS = 30n * DAY;
 
 /**
@@ -79,8 +77,9 @@ const MAX_CHALLENGE_SECONDS = 30n * DAY;
  */
 const MAX_DEPOSIT_CAP = parseEther("1000000000000");
 
-/** `RollupVault.MAX_REPAYMENT_BPS` and `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
+/** `RollupVault.MAX_REPAYMENT_BPS`. */
 const MAX_REPAYMENT_BPS = 2_000n;
+/** `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
 const MAX_L1_QUEUE_GAS_PRICE = 1_000_000_000n;
 
 export function localRollup(multisig: string, sequencer: string | undefined): RollupParameters {

@@ -3,11 +3,9 @@ export const MINUTE = 60n;
 export const HOUR = 3_600n;
 export const DAY = 86_400n;
 
-/**
- * The range of plausible start times, from the year 2020 to 2100. A value outside it is probably in milliseconds, or a
- * typo.
- */
+/** The earliest plausible start time, the year 2020. An earlier value is probably a typo. */
 const MIN_START = 1_577_836_800n;
+/** The latest plausible start time, the year 2100. A later value is probably in milliseconds, or a typo. */
 const MAX_START = 4_102_444_800n;
 
 /** Returns true if `seconds` is a plausible start time, as a Unix timestamp in seconds. */

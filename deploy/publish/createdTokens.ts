@@ -31,7 +31,13 @@ export async function tokenCreations(
   if (missing === 0) return { created: [], missing };
   const { logs } = await logHistoryOf(provider).search(
     { address, topics: [QSC_FACTORY.getEvent("QSCCreated").topicHash] },
-    { from: firstBlockOf(deploymentFile, "QSCFactory"), until: (page) => (missing -= page.length) <= 0 },
+    {
+      from: firstBlockOf(deploymentFile, "QSCFactory"),
+      until: (page) => {
+        missing -= page.length;
+        return missing <= 0;
+      },
+    },
   );
   const created = logs.map((log) => {
     const { token, symbol, homeChainId } = QSC_FACTORY.decodeEventLog("QSCCreated", log);

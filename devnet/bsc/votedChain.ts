@@ -86,7 +86,8 @@ export class VotedChain {
           `the local node did not return block ${lowest.parentHash}, the parent of block ${Number(lowest.number)}`,
         );
       }
-      missing.push((lowest = parent));
+      lowest = parent;
+      missing.push(parent);
     }
     return missing
       .reverse()

@@ -104,7 +104,9 @@ export class Examiner {
   ): Promise<readonly Statement[]> {
     // One proof is enough. The other candidates are kept in case that proof expires.
     if ((await this.open()).some(({ statements }) => statements[0]?.signer === signer)) return [];
-    const [reproduced, suspect, related]: [Statement[], Statement[], Statement[]] = [[], [], []];
+    const reproduced: Statement[] = [];
+    const suspect: Statement[] = [];
+    const related: Statement[] = [];
     for (const candidate of candidates) {
       ((await isReproduced(this.deps, candidate)) ? reproduced : suspect).push(candidate);
     }
@@ -161,7 +163,9 @@ async function findOffense(
   related: readonly Statement[],
   known: LaneExcerpt | undefined,
 ): Promise<Findings> {
-  const [liable, cleared, canonical]: [Statement[], Statement[], Statement[]] = [[], [], []];
+  const liable: Statement[] = [];
+  const cleared: Statement[] = [];
+  const canonical: Statement[] = [];
   for (const statement of [...related, ...statements]) {
     const liability = await verifier.isLiable(statement);
     if (liability === "yes") liable.push(statement);

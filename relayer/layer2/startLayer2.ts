@@ -117,9 +117,9 @@ function outageMonitor(
 function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefined> {
   let asked: Promise<RollupProgress | undefined> | undefined;
   return () => {
-    asked ??= within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("progress", signal)).finally(
-      () => (asked = undefined),
-    );
+    asked ??= within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("progress", signal)).finally(() => {
+      asked = undefined;
+    });
     const response = asked;
     return response.catch(() => {
       throw new HttpError(503, "BUSY", "The layer 2 thread is not responding. Try again in a few seconds.");

@@ -145,7 +145,9 @@ export async function readArchive(
     const input = new ByteReader(plain);
     const manifest = await readManifest(input);
     const names = new Set<string>();
-    for (let entry; (entry = parse(entryCodec, await readRecord(input))) !== null;) {
+    for (;;) {
+      const entry = parse(entryCodec, await readRecord(input));
+      if (entry === null) break;
       const { name } = entry;
       if (!isSafeName(name) || names.has(name)) throw damagedBackup(`it has the invalid path ${JSON.stringify(name)}`);
       names.add(name);

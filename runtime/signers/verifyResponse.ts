@@ -9,7 +9,8 @@ const invalid = (message: string): RelayerError => new RelayerError("SIGNATURE_I
 
 /** Returns the signature if `address` made it over `digest` in the low-s form that chains accept (EIP-2). */
 function verified(digest: string, address: string, r: bigint, s: bigint, yParity: bigint): Signature {
-  let [signature, signer]: [Signature?, string?] = [];
+  let signature: Signature | undefined;
+  let signer: string | undefined;
   try {
     signature = Signature.from({ r: toBeHex(r, 32), s: toBeHex(s, 32), v: 27 + Number(yParity) });
     if (s <= N / 2n && (yParity === 0n || yParity === 1n)) signer = recoverAddress(digest, signature);

@@ -140,12 +140,14 @@ export class OpenTransaction {
       await setImmediate();
     }
     this.current = row;
-    this.rejected = this.putOff = this.alerted = undefined;
-    this.missing = this.rejected;
+    this.alerted = undefined;
+    this.putOff = undefined;
+    this.rejected = undefined;
+    this.missing = undefined;
     this.isTaken = false;
     this.wasTaken = this.latest !== undefined;
     this.signsFrom = Number.NEGATIVE_INFINITY;
-    this.restsUntil = this.signsFrom;
+    this.restsUntil = Number.NEGATIVE_INFINITY;
     this.bumps = 0;
     this.start();
   }

@@ -75,6 +75,9 @@ export function frameBoard(frame: Frame, { url, html, play, onLoad, onEscape, ..
   frame.src = url;
   return {
     close,
-    show: (position) => (loads < 1 ? void (early = [...early.slice(-1), position]) : host.show(position)),
+    show: (position) => {
+      if (loads < 1) early = [...early.slice(-1), position];
+      else host.show(position);
+    },
   };
 }

@@ -10,11 +10,9 @@ import { accountOf, identityOf } from "./profile";
 
 /** The number of messages per page of history, and the number of profiles per query. */
 export const PAGE = 30;
-/**
- * The maximum number of messages to keep in memory, and the maximum number of history pages that one call loads. An
- * honest Nostr relay stores fewer messages than these limits allow.
- */
+/** The maximum number of messages to keep in memory. An honest Nostr relay stores fewer. */
 const MAX_MESSAGES = 2_000;
+/** The maximum number of history pages that one call loads. An honest Nostr relay stores fewer. */
 const MAX_PAGES = 150;
 const AGAIN_MS = 15_000;
 /** The text of a friend request, which is displayed by other Nostr clients. */
@@ -287,7 +285,8 @@ export class Chat {
    * teams as well as every message newer than `seen`. Messages from other users do not count towards the page.
    */
   private async loadPages(before: number, seen: number): Promise<void> {
-    for (let [pages, wanted] = [0, PAGE]; pages < MAX_PAGES && (wanted > 0 || before > seen); pages++) {
+    let wanted = PAGE;
+    for (let pages = 0; pages < MAX_PAGES && (wanted > 0 || before > seen); pages++) {
       const found = await this.query({ kinds: [CHAT_KINDS.wrap], limit: PAGE, before });
       const next = Math.min(before, ...found.map(({ number }) => number));
       if (next === before) {

@@ -134,7 +134,8 @@ class LimitedWallet extends Wallet {
     const { to, data, gasLimit, gasPrice, maxFeePerGas } = request;
     const value = this.payee !== undefined && to === this.payee && data === "0x" ? 0 : request.value;
     const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
-    if ((this.leftWei -= wei) >= 0n) return super.signTransaction(request);
+    this.leftWei -= wei;
+    if (this.leftWei >= 0n) return super.signTransaction(request);
     throw new CommandError(
       `The next transaction costs up to ${formatEther(wei)} in the native token, which would exceed the ` +
         "--spend limit for this run. Raise --spend only if you trust the site.",

@@ -2,11 +2,9 @@ import { BLOCK_BYTES, digestOf, isRoot, leavesOf, rootOf, type FileId } from "..
 import { bytesToHex } from "../../protocol/hex";
 import { ServerError } from "../site/server";
 
-/**
- * The timeout for downloading one block from a file server, in milliseconds. To allow for slow mobile connections, it
- * is extended by one millisecond for every `BYTES_PER_MS` bytes received.
- */
+/** The timeout for downloading one block from a file server, in milliseconds. */
 const BLOCK_MS = 10_000;
+/** For every this many bytes received, the timeout grows by a millisecond, to allow for slow mobile connections. */
 const BYTES_PER_MS = 20;
 /** The size limit for an IPFS root block, in bytes. It is enough for the root of the largest allowed file. */
 const ROOT_BYTES = 8_192;

@@ -14,11 +14,9 @@ const LAST_RETRY_MS = 30_000;
 export const RESPONSE_TIMEOUT_MS = 10_000;
 /** The maximum size of a frame from a Nostr relay. The largest legitimate frame contains a stored event of 16 KiB. */
 export const MAX_RELAY_FRAME_BYTES = 17_408;
-/**
- * The maximum number of events to verify and decrypt per five seconds, and the maximum number of conversation keys to
- * cache.
- */
+/** The maximum number of events to verify and decrypt per five seconds. */
 const MAX_EVENTS = 300;
+/** The maximum number of conversation keys to cache. */
 const MAX_CONVERSATIONS = 256;
 
 const frameSchema = z.union([

@@ -3,10 +3,9 @@ import { allowance } from "./allowance";
 import type { Near } from "./relayLink";
 import { vouchesFor } from "./voucher";
 
-/**
- * The maximum number of vouchers to verify per five seconds, and the maximum number of verification results to cache.
- */
+/** The maximum number of vouchers to verify per five seconds. */
 const MAX_CHECKS = 200;
+/** The maximum number of verification results to cache. */
 const MAX_VERDICTS = 1_000;
 const LATER_MS = 1_000;
 

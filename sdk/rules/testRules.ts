@@ -100,7 +100,12 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
     ) =>
     async (...args: Args): Promise<Result | Failed> => {
       let calldata: Uint8Array | undefined;
-      const recording: RulesEvm = { run: (_code, data, gas) => evm.run(code, (calldata = data.slice()), gas) };
+      const recording: RulesEvm = {
+        run: (_code, data, gas) => {
+          calldata = data.slice();
+          return evm.run(code, calldata, gas);
+        },
+      };
       const result = await method.apply(new EvmRules(recording, code, callGas, MAX_MOVE_BYTES), args);
       if (result !== undefined) return result;
       const [reason, text] = calldata === undefined ? OUT_OF_RANGE : explain(name, calldata);

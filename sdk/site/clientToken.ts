@@ -62,14 +62,15 @@ async function buy({ origin, fetcher, solve = solveChallenge }: SiteClient): Pro
 async function renew(server: SiteClient, rejected: string | undefined): Promise<string | undefined> {
   const held = heldBy(server);
   if (held.token === rejected) {
-    await (held.purchase ??= buy(server)
+    held.purchase ??= buy(server)
       .then((token) => {
         held.token = token;
         return server.tokenStore?.put(storedName(server), token);
       })
       .finally(() => {
         held.purchase = undefined;
-      }));
+      });
+    await held.purchase;
   }
   return held.token;
 }

@@ -264,7 +264,7 @@ class Seat {
     this.isTaken = false;
     this.issued = undefined;
     this.table = undefined;
-    return this.table;
+    return undefined;
   }
 
   /** Returns layer 1's time. The lobby's is as trustworthy as that of the `/rpc` route, which the same server serves. */

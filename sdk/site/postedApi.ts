@@ -63,7 +63,8 @@ export class PostedApi extends SequencerApi {
   override async accountsOf(address: string): Promise<readonly L2Holder[]> {
     const owner = address.toLowerCase();
     const rows = [] as IndexedLeaf[];
-    for (let [count, before] = [0, "" as string | undefined]; count < PAGES && before !== undefined; count++) {
+    let before: string | undefined = "";
+    for (let count = 0; count < PAGES && before !== undefined; count++) {
       const page: Page<IndexedLeaf> = await ask(this.server, `/api/addresses/${owner}/leaves?limit=100${before}`);
       rows.push(...page.rows);
       before = page.next && `&before=${page.next}`;

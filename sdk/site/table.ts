@@ -33,8 +33,9 @@ const CERTIFICATE_MS = 3_000;
 const SETTLE_MS = 5_000;
 /** In this many last seconds of a turn, a request that gets no prompt response is repeated over HTTP. */
 const URGENT_SECONDS = 15;
-/** The longest pause after a failure for a seated player, and for a spectator, in milliseconds. */
+/** The longest pause after a failure for a seated player, in milliseconds. */
 const RETRY_MS = 1_000;
+/** The longest pause after a failure for a spectator, in milliseconds. */
 const MAX_PAUSE_MS = 8_000;
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "WRONG_TIME", ...TEMPORARY_REJECTIONS];
@@ -590,7 +591,10 @@ export class Table {
     // Check with the witness, because an indexer that reports too late a deadline would delay the reveal until the turn
     // is lost.
     if (isNear(session.deadline) && (await this.posted.callWitness())) return this.mayReveal(session, seat, move);
-    if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + POSTING_TIMEOUT_SECONDS;
+    if (table === undefined) {
+      this.heldSince ??= this.now();
+      return this.now() > this.heldSince + POSTING_TIMEOUT_SECONDS;
+    }
     const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);
     return (
       isDue && (await this.after(table, seat, move)) !== undefined && this.posted.isCertified(table).catch(() => false)
@@ -672,7 +676,10 @@ export class Table {
   private async pause(milliseconds: number): Promise<void> {
     if (!this.isDue) {
       await new Promise<void>((resolve) => {
-        const timer = setTimeout(() => resolve(void (this.isOld = true)), milliseconds);
+        const timer = setTimeout(() => {
+          this.isOld = true;
+          resolve();
+        }, milliseconds);
         this.endPause = () => resolve(clearTimeout(timer));
       });
     }

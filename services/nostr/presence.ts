@@ -1,10 +1,8 @@
 import { SIGHT, type Card, type Pose } from "../../protocol/nostr/nostr";
 
-/**
- * Layout of a rank, the integer by which visitors are sorted by distance. The low `INDEX_BITS` bits hold a visitor's
- * index, and the bits above hold the squared distance in units of 1/256 square meter.
- */
+/** Visitors are sorted by distance with an integer rank. This many low bits of a rank hold the visitor's index. */
 const INDEX_BITS = 12;
+/** The remaining bits of a rank hold the squared distance, in this many steps per square meter. */
 const STEPS = 256;
 
 /** The avatar of one connection in the world, with its position and what its client has already been sent. */

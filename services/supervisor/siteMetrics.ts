@@ -15,7 +15,10 @@ export function mergeMetrics(texts: Iterable<readonly [service: string, text: st
     let lines = new Set<string>();
     for (const line of text.split("\n").filter((each) => each !== "")) {
       const [, family] = /^# HELP (\S+)/.exec(line) ?? [];
-      if (family !== undefined) families.set(family, (lines = families.get(family) ?? new Set()));
+      if (family !== undefined) {
+        lines = families.get(family) ?? new Set();
+        families.set(family, lines);
+      }
       const labelled = (_: string, name: string, brace?: string): string =>
         `${name}{service="${service}"${brace === undefined ? "}" : ","}`;
       lines.add(line.replace(/^([\w:]+)(\{)?/, labelled));

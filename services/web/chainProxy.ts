@@ -97,7 +97,8 @@ export function addChainProxy(
     const texts = calls.map((each) => {
       const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...responses.get(each) });
       // Limit the total size, because a batch can request the same large cached response many times.
-      return (left -= text.length) < 0 ? fail("the responses are too large") : text;
+      left -= text.length;
+      return left < 0 ? fail("the responses are too large") : text;
     });
     return reply.type("application/json").send(isBatch ? `[${texts.join()}]` : texts[0]);
   });

@@ -47,7 +47,9 @@ export function parseRecipientList(bytes: Uint8Array, unit: Unit): ParsedList {
   // A line with a mistyped address still has an amount, so it is never taken for a heading.
   const hasHeading = first !== undefined && first.cells.length > 1 && !first.cells.some((cell) => /^[\d.-]/.test(cell));
   const columns = columnsOf(hasHeading ? first.cells : []);
-  const [entries, bad, lineOf]: [AirdropEntry[], BadLine[], Map<string, number>] = [[], [], new Map()];
+  const entries: AirdropEntry[] = [];
+  const bad: BadLine[] = [];
+  const lineOf = new Map<string, number>();
   for (const { line, ...row } of rows.slice(Number(hasHeading))) {
     const read = entryOf(row, columns, unit);
     const earlier = typeof read === "string" ? undefined : lineOf.get(read.account);
@@ -104,7 +106,8 @@ function entryOf(
   columns: Columns,
   unit: Unit,
 ): AirdropEntry | string {
-  const [address = "", amount = ""] = [cells[columns.account], cells[columns.amount]];
+  const address = cells[columns.account] ?? "";
+  const amount = cells[columns.amount] ?? "";
   if (cells.length !== columns.count) {
     return `expected ${columns.count} columns, with an address and an amount, but found ${cells.length}`;
   }

@@ -34,7 +34,8 @@ export function siteClient({ origin, ca, address }: Route): Server {
         sent.on("error", () => undefined),
         "response",
       )) as [IncomingMessage];
-      const [status = 0, content] = [response.statusCode, await text(response)];
+      const status = response.statusCode ?? 0;
+      const content = await text(response);
       return { ok: status >= 200 && status < 300, status, text: async () => content };
     },
   };

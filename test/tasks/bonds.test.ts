@@ -5,8 +5,9 @@ import { ZeroAddress, parseEther } from "ethers";
 import { errorMessageOf, run as runTask, deployed } from "./support";
 
 const DAY = 86_400;
-/** By index: who delegates, and who is the validator. */
+/** The index of the delegator's account. */
 const DELEGATOR = 8;
+/** The index of the validator's account. */
 const VALIDATOR = 9;
 
 type BondsFixture = Awaited<ReturnType<typeof opened>>;

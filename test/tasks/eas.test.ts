@@ -9,7 +9,9 @@ import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 describe("The tasks of records", () => {
-  let [fixture, scene, file] = [] as unknown as [TasksFixture, EasScene, string];
+  let fixture: TasksFixture;
+  let scene: EasScene;
+  let file: string;
   const ask = (from: string, name: string, args: object) => run<string>(fixture.file, `eas:${name}`, { from, ...args });
   const show = async (args: object): Promise<string> =>
     (await recordingSay(() => run<object>(fixture.file, "eas:show", { ...args, quiet: false }))).lines.join("\n");

@@ -12,13 +12,17 @@ import { signerAs } from "../support/scenes/accountScene";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, differences, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
-/** Accounts by their numbers: the first validator, and a holder who has bonded with it. */
+/** The account number of the multisig. */
 const MULTISIG = "1";
+/** The account number of the guardian. */
 const GUARDIAN = "2";
+/** The account number of the first validator. */
 const VALIDATOR = "3";
+/** The account number of a holder who has bonded with that validator. */
 const HOLDER = "7";
-/** Longer than each of the local waits and delays, and than a local vote. */
+/** Longer than each of the local waits and delays. */
 const DELAY = 60;
+/** Longer than a local vote. */
 const VOTE = 300;
 
 /** The holder has bonded 20,000 COS and the validator 30,000, which is five times the quorum. */

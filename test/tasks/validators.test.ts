@@ -19,8 +19,9 @@ import type { ValidatorStatus } from "../../tasks/validator/status";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
 import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";
 
-/** The first of the four operators, by index of its account; the candidate is nobody yet. */
+/** The account index of the first of the four operators. */
 const FIRST = 3;
+/** The account index of the candidate, who has no role yet. */
 const CANDIDATE = 12;
 const PASSWORD = "correct horse";
 

@@ -71,8 +71,7 @@ describe("the triage of what Slither finds", () => {
   it("has a reason for each place once", () => {
     const triage = readTriage();
     const places = triage.flatMap(({ check, where }) => where.map((place) => `${check} ${place}`));
-    const known = new Set<string>();
-    const again = places.filter((place) => (known.has(place) ? true : (known.add(place), false)));
+    const again = places.filter((place, at) => places.indexOf(place) < at);
     // A function may have two findings of one detector, each with its reason.
     expect(again).to.deep.equal(["unused-return LedgerItems.mint"]);
   });

@@ -348,7 +348,12 @@ describe("A holder, by the pages' code", () => {
         let isThere = false;
         scene.script.wallet = (method) => {
           if (method === "eth_chainId" && !isThere) return "0x1";
-          if (method === "wallet_addEthereumChain") return ([isAdded, isThere] = [true, switchesOnAdding]);
+          if (method === "wallet_addEthereumChain") {
+            isAdded = true;
+            isThere = switchesOnAdding;
+            // Any result but `undefined` or `null` keeps the request from reaching the real wallet.
+            return true;
+          }
           if (method !== "wallet_switchEthereumChain") return undefined;
           if (!isAdded && error !== undefined) throw error;
           isThere = isAdded;

@@ -32,8 +32,9 @@ import { temporaryFolder } from "../support/temporaryFolder";
 const KEEPER = new Wallet(id("keeper"));
 const STRANGER = Wallet.createRandom().address;
 const cos = (amount: number): bigint => parseEther(`${amount}`);
-/** Longer than the local wait and delay, and than a vote. */
+/** Longer than the local wait and delay. */
 const DELAY = 61;
+/** Longer than a vote. */
 const VOTE = 300;
 const { signal } = new AbortController();
 

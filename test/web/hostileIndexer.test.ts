@@ -25,7 +25,9 @@ const many = (bytes: number): string[] => Array.from({ length: 300 }, (_, count)
 
 describe("The pages, with an index that lies or is silent", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
-  let [records, site, user] = [] as unknown as [EasScene, Site, ConnectedAccount];
+  let records: EasScene;
+  let site: Site;
+  let user: ConnectedAccount;
   /** The index's answer to everything; undefined: none. */
   let told: object | undefined;
   let calls: number;
@@ -42,7 +44,8 @@ describe("The pages, with an index that lies or is silent", () => {
     scene.script.chain = (method) => void (method === "eth_call" && calls++);
   });
   beforeEach(() => {
-    [told, calls] = [undefined, 0];
+    told = undefined;
+    calls = 0;
   });
 
   it("look up no more records or events than they have asked for", async () => {

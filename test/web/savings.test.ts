@@ -20,11 +20,15 @@ const FRIEND = Wallet.createRandom().address;
 
 describe("Savings, by the pages' code and the index", () => {
   let scene: SavingsScene;
-  let [ada, bob, cy, eve] = [] as unknown as [ConnectedAccount, ConnectedAccount, ConnectedAccount, ConnectedAccount];
+  let ada: ConnectedAccount;
+  let bob: ConnectedAccount;
+  let cy: ConnectedAccount;
+  let eve: ConnectedAccount;
   let safe: string;
 
   beforeEach(async () => {
-    ({ ada, bob, cy, eve } = scene = await startSavingsScene());
+    scene = await startSavingsScene();
+    ({ ada, bob, cy, eve } = scene);
     safe = await scene.save(ada, bob, cy);
   });
   afterEach(() => scene.stop());

@@ -87,10 +87,11 @@ async function run(me: number, link: PeerLink, folder: string, load: Load): Prom
       onEvent: () => wake(),
     });
     const reached = async (version: bigint): Promise<void> => {
-      while (client.state.version < version)
+      while (client.state.version < version) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
+      }
     };
     let version = 0n;
     for (let game = 0; game < load.games; game++) {

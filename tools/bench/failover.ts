@@ -42,7 +42,8 @@ async function measureFaults(database: ReplicatedPostgres, name: string, account
       const [kind, fault] = kinds[at % kinds.length]!;
       await delay(Math.random() * JITTER_MS);
       const pauseMs = await failOver(cluster, load, fault);
-      (pausesMs[kind] ??= []).push(pauseMs);
+      pausesMs[kind] ??= [];
+      pausesMs[kind].push(pauseMs);
       console.log(`${accounts} accounts, ${kind}: ${pauseMs} ms (after ${Math.round(process.uptime())} s)`);
     }
     await load.stop();

@@ -71,7 +71,8 @@ async function trafficOf({ home, remote }: LocalNetwork) {
 
 async function soak(network: LocalNetwork, token: LinkedToken) {
   const rounds = await Promise.all([messageTraffic(network, token), rollupTraffic(network)]);
-  const [relayer, sequencer]: [StorageUse[], StorageUse[]] = [[], []];
+  const relayer: StorageUse[] = [];
+  const sequencer: StorageUse[] = [];
   for (let day = DAYS_PER_ROUND; day <= DAYS; day += DAYS_PER_ROUND) {
     // Move the remote chain first, because it rejects an epoch that expires more than a week after its own time.
     for (const { node } of [network.remote, network.home]) {

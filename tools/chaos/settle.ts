@@ -45,7 +45,10 @@ export async function settle(
     }
     if (left.length === 0) left = await promises.broken();
     if (left.length === 0) return [];
-    if (left[0] !== told) say(`waiting for ${left.length}, such as: ${(told = left[0])}`);
+    if (left[0] !== told) {
+      told = left[0];
+      say(`waiting for ${left.length}, such as: ${told}`);
+    }
     if (performance.now() > deadline) return left.map((what) => `not settled after ${TIMEOUT_MS / 1_000} s: ${what}`);
     signal.throwIfAborted();
     await delay(POLL_MS, undefined, { signal });

@@ -78,7 +78,8 @@ export class Judge {
    */
   async #trials(line: number): Promise<readonly Trial[]> {
     const files = this.#files.filter((each) => !isModel(each));
-    const reaching = (this.#reaching ??= await traceReach(this.#source, files, this.#run))(line);
+    this.#reaching ??= await traceReach(this.#source, files, this.#run);
+    const reaching = this.#reaching(line);
     if (reaching.length === 0) return files;
     const killers = this.#killers.flatMap((title) => reaching.filter((test) => test.title === title));
     const favourites = [...new Set([...killers.slice(0, 1), ...reaching.slice(0, 2), ...killers])].slice(0, FAVOURITES);

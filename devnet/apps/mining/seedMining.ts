@@ -3,8 +3,9 @@ import { AMPLE_GAS } from "../../economy";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
-/** The example campaign's daily issuance and price ceiling. The ceiling equals the price of GOLD in its swap pool. */
+/** The example campaign's daily issuance. */
 const DAILY_ISSUE = parseEther("2");
+/** The example campaign's price ceiling, which equals the price of GOLD in its swap pool. */
 const CEILING = parseEther("0.02");
 
 /**

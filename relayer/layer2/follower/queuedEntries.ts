@@ -17,8 +17,9 @@ type Queueing = (typeof QUEUEING)[number]["name"];
 
 type Arguments = readonly (string | bigint)[];
 
-/** The number of hex digits in a function selector and in an ABI word. */
+/** The number of hex digits in a function selector. */
 const SELECTOR = 8;
+/** The number of hex digits in an ABI word. */
 const WORD = 64;
 /** The maximum size of a forced transaction, in bytes. Equal to `L1Queue.MAX_FORCED_BYTES`. */
 const MAX_FORCED_BYTES = 512;

@@ -232,7 +232,8 @@ export class ReplicaDatabase implements PageRows {
     try {
       return work();
     } catch (error) {
-      throw (this.failure = explained(this.path, error));
+      this.failure = explained(this.path, error);
+      throw this.failure;
     }
   }
 }

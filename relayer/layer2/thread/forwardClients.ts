@@ -14,6 +14,7 @@ import { PublicQueue } from "./publicQueue";
 
 /** The rate limit of one seat, for its HTTP requests and WebSocket messages together. */
 const SEAT_PER_SECOND = 20;
+/** The burst size of a seat's rate limit. */
 const SEAT_BURST = 40;
 /** What a request costs its seat if the thread answers `WRONG_SEAT`. This keeps the tokens of past games cheap. */
 const WRONG_SEAT_COST = 2 * SEAT_BURST;

@@ -75,7 +75,10 @@ export class LocalSteps {
   /** Waits for the result of a step. Returns true if all participants signed it, or false if it must be tried again. */
   private async finish(begun: PendingStep, signal: AbortSignal | undefined): Promise<boolean> {
     let outcome: Outcome | undefined;
-    const isDecided = (): boolean => (outcome ??= this.outcomeOf(begun)) !== undefined;
+    const isDecided = (): boolean => {
+      outcome ??= this.outcomeOf(begun);
+      return outcome !== undefined;
+    };
     // Queued messages are handled between an abort and the cancellation, and a later one can hide an earlier outcome.
     // The step is therefore watched until this call ends.
     const watching = new AbortController();

@@ -79,7 +79,8 @@ function padded(bytes: Uint8Array, offset: bigint, length: number): Uint8Array {
 
 function power(base: bigint, exponent: bigint): bigint {
   let result = 1n;
-  for (let [square, rest] = [base, exponent]; rest > 0n; rest >>= 1n) {
+  let square = base;
+  for (let rest = exponent; rest > 0n; rest >>= 1n) {
     if (rest % 2n === 1n) result = BigInt.asUintN(256, result * square);
     square = BigInt.asUintN(256, square * square);
   }
@@ -145,7 +146,9 @@ class Call {
     const { stack } = this;
     const top = stack.length - 1;
     if (top < depth) throw new Failure();
-    [stack[top], stack[top - depth]] = [stack[top - depth] as bigint, stack[top] as bigint];
+    const topWord = stack[top] as bigint;
+    stack[top] = stack[top - depth] as bigint;
+    stack[top - depth] = topWord;
   }
 
   jump(target: bigint): void {

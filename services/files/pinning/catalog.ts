@@ -63,7 +63,8 @@ export class Catalog {
     try {
       const state = JSON.parse(text) as State;
       for (const [account, wei] of state.pledges) this.pledges.set(account, { wei: BigInt(wei), at: -Infinity });
-      this.bans.block((this.blocked = state.blocked));
+      this.blocked = state.blocked;
+      this.bans.block(state.blocked);
       this.take(state);
     } catch {
       this.isKnown = false;
@@ -73,7 +74,8 @@ export class Catalog {
   async readBlocked(signal: AbortSignal): Promise<void> {
     const blocked = await this.ports.indexer.blocked(signal);
     if (`${blocked}` === `${this.blocked}`) return;
-    this.bans.block((this.blocked = blocked));
+    this.blocked = blocked;
+    this.bans.block(blocked);
     this.changed();
   }
 

@@ -9,15 +9,17 @@ import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
 
 const CONNECTIONS = { all: 200, perIp: 4 } as const;
 const IDLE_TIMEOUT_MS = 60_000;
-/** Maximum number of bytes that a peer may request at once, and maximum size of an incoming message. */
+/** Maximum number of bytes that a peer may request at once. */
 const PART_BYTES = 2 ** 14;
+/** Maximum size of an incoming message. */
 const MESSAGE_BYTES = 4_096;
 const PROTOCOL = Buffer.from("\x13BitTorrent protocol");
 /** The reserved bytes of the handshake, with the bit for the extension protocol (BEP 10) set. */
 const EXTENSIONS = Buffer.from([0, 0, 0, 0, 0, 16, 0, 0]);
 const MESSAGE = { unchoke: 1, bitfield: 5, request: 6, piece: 7, extended: 20 } as const;
-/** Extension message IDs of the BEP 10 handshake and of BEP 9 metadata messages sent to this server. */
+/** Extension message ID of the BEP 10 handshake. */
 const HANDSHAKE = 0;
+/** Extension message ID of BEP 9 metadata messages sent to this server. */
 const METADATA = 1;
 
 interface Seeding {

@@ -17,11 +17,9 @@ export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, 
  * Maximum total size of the stored events in one response. It is half of the amount that a connection may leave unread.
  */
 const MAX_RESPONSE_BYTES = 131_072;
-/**
- * Minimum number of bytes that a read or a write counts as in the rate limits, and maximum number of stored kinds in
- * the filters of one subscription.
- */
+/** Minimum number of bytes that a read or a write counts as in the rate limits. */
 const MIN_BYTES = 2_048;
+/** Maximum number of stored kinds in the filters of one subscription. */
 const MAX_LOOKUPS = 8;
 /** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
 const KEY_BYTES = 256;
@@ -147,9 +145,9 @@ export class EventStorage {
         this.limits.read.charge(reader.source, countKeys(filter) * KEY_BYTES);
         for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
           this.limits.read.charge(reader.source, stored.bytes);
-          if (matcherOf(stored.event)(filter) && (left -= stored.bytes) >= 0) {
-            hand(reader, subscription, filter, stored);
-          }
+          if (!matcherOf(stored.event)(filter)) continue;
+          left -= stored.bytes;
+          if (left >= 0) hand(reader, subscription, filter, stored);
         }
       }
       return undefined;
@@ -197,7 +195,9 @@ export class EventStorage {
     this.isPolling = true;
     return this.runExclusive(async () => {
       this.isPolling = false;
-      for (let updates; (updates = await this.deps.store.after(this.last)).length > 0;) {
+      for (;;) {
+        const updates = await this.deps.store.after(this.last);
+        if (updates.length === 0) return;
         for (const stored of updates) this.deliver(stored);
       }
     });

@@ -23,7 +23,6 @@ export async function openEventStorage(
     let swept = sweep();
     const timer = setInterval(() => {
       swept = swept.then(sweep);
-      return swept;
     }, SWEEP_MS).unref();
     const close = async (): Promise<void> => {
       clearInterval(timer);

@@ -181,7 +181,8 @@ export class RunStore {
 
   /** Migrates the database on first use, so that the web server also starts while the database is down. */
   private async db(): Promise<Kysely<RunTables>> {
-    await (this.migrated ??= migrate(this.engine, RUNS_SCHEMA)).catch((error: unknown) => {
+    this.migrated ??= migrate(this.engine, RUNS_SCHEMA);
+    await this.migrated.catch((error: unknown) => {
       this.migrated = undefined;
       throw error;
     });

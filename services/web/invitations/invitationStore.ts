@@ -222,7 +222,8 @@ export class InvitationStore {
 
   /** Migrates the database on first use, so that the web server also starts while the database is down. */
   private async db(): Promise<Kysely<InvitationTables>> {
-    await (this.migrated ??= migrate(this.engine, INVITATIONS_SCHEMA)).catch((error: unknown) => {
+    this.migrated ??= migrate(this.engine, INVITATIONS_SCHEMA);
+    await this.migrated.catch((error: unknown) => {
       this.migrated = undefined;
       throw error;
     });

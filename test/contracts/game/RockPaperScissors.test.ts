@@ -7,7 +7,9 @@ import { Random } from "../../support/random";
 import { scaled } from "../../support/operationCount";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
-const [ROCK, PAPER, SCISSORS] = [1, 2, 3] as const;
+const ROCK = 1;
+const PAPER = 2;
+const SCISSORS = 3;
 const BEATS: Readonly<Record<number, number>> = { [ROCK]: SCISSORS, [PAPER]: ROCK, [SCISSORS]: PAPER };
 const SALT = [keccak256("0x00"), keccak256("0x01")] as const;
 

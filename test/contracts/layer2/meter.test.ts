@@ -68,7 +68,7 @@ describe("the meter of the ledger [gas]", () => {
     for (const part of PARTS) {
       const segment = heavySegment([part]);
       const { gas, bytes } = await costOf(segment);
-      const [result] = [...segment.result.entries, ...segment.result.transactions];
+      const result = segment.result.entries[0] ?? segment.result.transactions[0];
       expect(result, part).to.equal(part === "Malformed" ? RESULT.Malformed : RESULT.Applied);
       expect(meterOfPart(part), `gas of ${part}`).to.be.at.least(gas - nothing.gas);
       expect(meterOfPart(part), `bytes of ${part}`).to.be.at.least(BYTE * (bytes - nothing.bytes));

@@ -83,7 +83,11 @@ describe("the ledger's vectors in Solidity", () => {
       const head = Object.entries(own).filter(([name]) => name !== "guests" && name !== "items");
       const fields = [Object.fromEntries(head), ...keys, offer, ...seats].flatMap((part) => Object.values(part));
       let offset = 1;
-      const places = SIZES[kind]!.slice(0, fields.length).map((size) => field((offset += size) - size, size));
+      const places = SIZES[kind]!.slice(0, fields.length).map((size) => {
+        const place = field(offset, size);
+        offset += size;
+        return place;
+      });
       const values = await formats.leaf(bytes, places);
       expect([...values], kind).to.deep.equal(fields.map((value) => BigInt(value as string)));
       expect(keccak256(bytes), kind).to.equal(hash);

@@ -317,7 +317,11 @@ class Model {
   private reduce(): void {
     let a = this.numerator;
     let b = this.denominator;
-    while (b !== 0n) [a, b] = [b, a % b];
+    while (b !== 0n) {
+      const remainder = a % b;
+      a = b;
+      b = remainder;
+    }
     this.numerator /= a;
     this.denominator /= a;
   }

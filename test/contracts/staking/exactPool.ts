@@ -7,7 +7,11 @@ export interface Fraction {
 const ZERO: Fraction = { numerator: 0n, denominator: 1n };
 
 function gcd(a: bigint, b: bigint): bigint {
-  while (b !== 0n) [a, b] = [b, a % b];
+  while (b !== 0n) {
+    const remainder = a % b;
+    a = b;
+    b = remainder;
+  }
   return a;
 }
 

@@ -6,8 +6,9 @@ import { BNB, EPOCH, POOL, at, deploySplitterOverPools, startOf, type Shares } f
 
 const GAME = id("tic-tac-toe");
 const SALE = parseEther("1000");
-/** Parts of a sale: 12 % for the nodes and 8 % for the pledges, by the fixture's 60 %. */
+/** The nodes' part of a sale: 12 %, with the fixture's split of 60 %. */
 const NODES = parseEther("120");
+/** The pledges' part of a sale: 8 %, with the same split. */
 const PLEDGES = parseEther("80");
 const RECEIVER = "0x2000000000000000000000000000000000000002";
 /** Maximum rounding loss of one claim in smallest units: weights and streams here are small. */

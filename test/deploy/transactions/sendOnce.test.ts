@@ -23,7 +23,9 @@ describe("Sending a transaction from a task or a deployment", () => {
 
   before(async () => {
     endpoint = await listenForRpc(async ({ method, params }) => {
-      const fault = method === "eth_sendRawTransaction" ? (broadcasts++, faults.shift()) : undefined;
+      const isBroadcast = method === "eth_sendRawTransaction";
+      if (isBroadcast) broadcasts++;
+      const fault = isBroadcast ? faults.shift() : undefined;
       const result = fault === undefined || fault.isTaken ? await network.provider.send(method, [...params]) : null;
       if (fault !== undefined) throw new Error(fault.message);
       return result;
@@ -33,7 +35,8 @@ describe("Sending a transaction from a task or a deployment", () => {
     await setBalance(wallet.address, parseEther("1"));
   });
   beforeEach(() => {
-    [faults, broadcasts] = [[], 0];
+    faults = [];
+    broadcasts = 0;
   });
   after(() => {
     provider.destroy();

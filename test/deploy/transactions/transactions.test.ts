@@ -70,7 +70,6 @@ describe("a transaction of a deployment", () => {
       let settled = false;
       const waiting = awaitPending(await sendingAs(wallet)).then(() => {
         settled = true;
-        return settled;
       });
       await new Promise((resolve) => setTimeout(resolve, 20));
       expect(settled).to.equal(false);

@@ -85,7 +85,8 @@ describe("A game that is made with the packed SDK", () => {
   it("is published with its shop, and once only if that is repeated", async () => {
     for (let count = 0; count < 2; count++) {
       const published = await start("publish", "--site", site).said(/\/play\/(\d+)$/);
-      expect(published).to.equal((id ||= published));
+      id ||= published;
+      expect(published).to.equal(id);
       expect(await start("items", "--site", site).said(/^item 1: (\d+) offered/)).to.equal("3");
     }
   });

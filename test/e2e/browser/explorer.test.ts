@@ -129,7 +129,8 @@ describe("The explorer", () => {
     await exchange(site.tokens.gold, remote, home, site.network);
   });
   beforeEach(async () => {
-    ({ page } = person = await newPerson(browser, site.webApp.url));
+    person = await newPerson(browser, site.webApp.url);
+    page = person.page;
   });
   afterEach(() => person.leave());
   after(() => browser.close());

@@ -35,7 +35,8 @@ export async function startFirefox({ FIREFOX, PATH }: NodeJS.ProcessEnv = proces
     let output = "";
     child.once("error", reject).once("exit", () => reject(new Error(`Firefox did not start: ${output}`)));
     child.stderr.on("data", (chunk) => {
-      const [, url] = /listening on (ws:\S+)\s/.exec((output += chunk)) ?? [];
+      output += chunk;
+      const [, url] = /listening on (ws:\S+)\s/.exec(output) ?? [];
       if (url !== undefined) resolve(url);
     });
   });

@@ -13,7 +13,8 @@ import { playground } from "./playground";
 describe("One login", () => {
   let browser: Browser;
   let example: Awaited<ReturnType<typeof serveExample>>;
-  let [site, ada]: [string?, Person?] = [];
+  let site: string | undefined;
+  let ada: Person | undefined;
 
   before(async () => {
     site = (await playground()).webApp.url;

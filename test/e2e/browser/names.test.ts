@@ -11,7 +11,8 @@ const typeName = (page: Page, name: string): Promise<void> => page.getByLabel("S
 
 describe("Names", () => {
   let browser: Browser;
-  let [guest, holder] = [] as unknown as [Person, Person];
+  let guest: Person;
+  let holder: Person;
 
   before(async () => {
     browser = await startBrowser();

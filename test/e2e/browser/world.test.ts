@@ -28,8 +28,11 @@ async function say(page: Page, words: string): Promise<void> {
 }
 
 describe("The world", () => {
-  let [browser, local, people] = [] as unknown as [Browser, Playground, readonly [Person, Person]];
-  let [ada, bob] = [] as unknown as [Page, Page];
+  let browser: Browser;
+  let local: Playground;
+  let people: readonly [Person, Person];
+  let ada: Page;
+  let bob: Page;
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(WEBGL), playground()]);

@@ -22,7 +22,9 @@ const TRIANGLES = 1_000;
 
 describe("world.html in a folder, on a stranger's host", () => {
   const file = join(temporaryFolder("world-"), "world.html");
-  let [browser, host, page] = [] as unknown as [Browser, StaticFileServer, Page];
+  let browser: Browser;
+  let host: StaticFileServer;
+  let page: Page;
   const errors: string[] = [];
 
   before(async () => {

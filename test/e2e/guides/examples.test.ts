@@ -16,10 +16,11 @@ async function run(program: string): Promise<{ readonly code: number | null; rea
     stdio: ["ignore", "pipe", "pipe"],
   });
   let said = "";
-  for (const stream of [child.stdout, child.stderr])
+  for (const stream of [child.stdout, child.stderr]) {
     stream.on("data", (data: Buffer) => {
       said += data.toString();
     });
+  }
   endWithParent(child);
   const [code] = (await once(child, "close")) as [number | null];
   return { code, said };

@@ -29,8 +29,9 @@ const NAMES = ["alice", "bob", "carol", "dave"];
 const OPERATOR = 3;
 const SENDER = 10;
 const DAY = 86_400;
-/** Seconds past the least time between two rotations, and between two different sets: twice as much. */
+/** Just over the minimum time between two rotations, in seconds. */
 const ROTATION = 21;
+/** Just over the minimum time between two different sets, which is twice as long. */
 const CHANGE = 41;
 /** Longer than any test takes. */
 const NEVER_MS = 2_400_000;

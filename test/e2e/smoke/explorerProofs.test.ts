@@ -135,7 +135,6 @@ describe("Proofs in the browser", () => {
       await prove(failed, {
         message: (message) => {
           message.status = "reclaimed";
-          return message.status;
         },
       }),
     ).to.include({
@@ -206,12 +205,20 @@ describe("Proofs in the browser", () => {
     [
       "a false signature",
       "signatures",
-      { evidence: ({ signed }) => (signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature)) },
+      {
+        evidence: ({ signed }) => {
+          signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature);
+        },
+      },
     ],
     [
       "a signature counted twice",
       "signatures",
-      { evidence: ({ signed }) => (signed!.signatures[0] = signed!.signatures[1]!) },
+      {
+        evidence: ({ signed }) => {
+          signed!.signatures[0] = signed!.signatures[1]!;
+        },
+      },
     ],
     ["too few signatures", "signatures", { evidence: ({ signed }) => signed!.signatures.pop() }],
     [
@@ -219,7 +226,15 @@ describe("Proofs in the browser", () => {
       "hash chain",
       { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
     ],
-    ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
+    [
+      "another amount",
+      "hash chain",
+      {
+        message: ({ transfer }) => {
+          transfer!.amount = "8";
+        },
+      },
+    ],
     [
       "a digit moved from receiver to amount",
       "format",
@@ -234,7 +249,6 @@ describe("Proofs in the browser", () => {
       {
         evidence: (evidence) => {
           evidence.target = evidence.source;
-          return evidence.target;
         },
       },
     ],
@@ -244,7 +258,6 @@ describe("Proofs in the browser", () => {
       {
         evidence: ({ source }) => {
           source.gateway = DELIVERER;
-          return source.gateway;
         },
       },
     ],
@@ -254,19 +267,25 @@ describe("Proofs in the browser", () => {
       {
         evidence: ({ target }) => {
           target.gateway = DELIVERER;
-          return target.gateway;
         },
       },
     ],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
-    ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = DELIVERER) }],
+    [
+      "another signer set",
+      "signer set",
+      {
+        evidence: ({ signed }) => {
+          signed!.members[3] = DELIVERER;
+        },
+      },
+    ],
     [
       "other code of the signer set",
       "storage",
       {
         eth_getCode: (response) => {
           response.result = changed(response.result);
-          return response.result;
         },
       },
     ],
@@ -278,11 +297,18 @@ describe("Proofs in the browser", () => {
       {
         message: (message) => {
           message.status = "failed";
-          return message.status;
         },
       },
     ],
-    ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(DELIVERER)) }],
+    [
+      "another carrier",
+      "result",
+      {
+        message: ({ delivered }) => {
+          delivered!.payout = changed(DELIVERER);
+        },
+      },
+    ],
     ["too few votes", "votes", withVotes("0x03")],
     ["votes of others", "votes", withVotes("0x07")],
     [
@@ -301,8 +327,9 @@ describe("Proofs in the browser", () => {
       "a changed block of a chain without votes",
       "block",
       {
-        eth_getBlockByNumber: (response, chainId) =>
-          chainId === 31_338 && (response.result = { ...response.result, stateRoot: ZeroHash }),
+        eth_getBlockByNumber: (response, chainId) => {
+          if (chainId === 31_338) response.result = { ...response.result, stateRoot: ZeroHash };
+        },
       },
     ],
   ];
@@ -332,7 +359,17 @@ describe("Proofs in the browser", () => {
     const set = before.validators[31_337]!;
     expect(start()).to.deep.include({ isRemembered: true, set });
     expect(trust.validators[31_337]?.number).to.be.at.least(set.number + 3 * EPOCH_LENGTH);
-    expect(await prove(first, { evidence: ({ source }) => (source.votes!.hash = ZeroHash) }, before)).to.include({
+    expect(
+      await prove(
+        first,
+        {
+          evidence: ({ source }) => {
+            source.votes!.hash = ZeroHash;
+          },
+        },
+        before,
+      ),
+    ).to.include({
       part: "votes",
     });
     expect(await prove(first, { evidence: ({ source }) => delete source.votes }, trust)).to.include({ part: "votes" });
@@ -386,7 +423,6 @@ describe("Proofs in the browser", () => {
         {
           evidence: ({ source }) => {
             source.hasRegistry = true;
-            return source.hasRegistry;
           },
         },
         trust,
@@ -461,7 +497,11 @@ describe("Proofs in the browser", () => {
         "another transaction",
         1,
         "batch",
-        { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) },
+        {
+          replay: ({ segments }) => {
+            segments[0]!.body = changed(segments[0]!.body);
+          },
+        },
       ],
       ["a chain id in hex, which remembered validators do not have", 1, "format", elsewhere("0x7a69")],
       ["a chain that the site does not have", 0, "subject", elsewhere(560)],
@@ -486,7 +526,6 @@ describe("Proofs in the browser", () => {
         {
           replay: (data) => {
             data.rollup = DELIVERER;
-            return data.rollup;
           },
         },
       ],
@@ -497,7 +536,6 @@ describe("Proofs in the browser", () => {
         {
           replay: ({ parent }) => {
             parent.state.root = ZeroHash;
-            return parent.state.root;
           },
         },
       ],
@@ -508,22 +546,61 @@ describe("Proofs in the browser", () => {
         {
           replay: ({ batch }) => {
             batch.time = `${BigInt(batch.time) + 2n ** 64n}`;
-            return batch.time;
           },
         },
       ],
-      ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
+      [
+        "another leaf",
+        1,
+        "inputs",
+        {
+          replay: ({ leaves }) => {
+            leaves[1]!.bytes = changed(leaves[1]!.bytes);
+          },
+        },
+      ],
       ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
       ["another number on the page", 1, "batch", { batch: (batch) => batch.number++ }],
-      ["another state on the page", 1, "batch", { batch: ({ execution }) => (execution!.root = ZeroHash) }],
-      ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = DELIVERER) }],
+      [
+        "another state on the page",
+        1,
+        "batch",
+        {
+          batch: ({ execution }) => {
+            execution!.root = ZeroHash;
+          },
+        },
+      ],
+      [
+        "another poster on the page",
+        1,
+        "batch",
+        {
+          batch: ({ execution }) => {
+            execution!.poster = DELIVERER;
+          },
+        },
+      ],
       ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
-      ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
+      [
+        "calldata that is shown as blobs",
+        1,
+        "batch",
+        {
+          batch: ({ execution }) => {
+            execution!.inBlobs = true;
+          },
+        },
+      ],
       [
         "a true batch that is shown as false",
         1,
         "batch",
-        { batch: ({ execution }) => (execution!.invalidSegment = 0) },
+        {
+          batch: ({ execution }) => {
+            execution!.invalidSegment = 0;
+          },
+        },
       ],
       [
         "no leaves",
@@ -532,7 +609,6 @@ describe("Proofs in the browser", () => {
         {
           replay: (data) => {
             data.leaves = [];
-            return data.leaves;
           },
         },
       ],
@@ -543,7 +619,6 @@ describe("Proofs in the browser", () => {
         {
           replay: ({ entries }) => {
             entries[0] = changed(entries[0]!);
-            return entries[0];
           },
         },
       ],
@@ -554,7 +629,6 @@ describe("Proofs in the browser", () => {
         {
           eth_getCode: (response) => {
             response.result = changed(response.result);
-            return response.result;
           },
         },
       ],
@@ -615,9 +689,21 @@ describe("Proofs in the browser", () => {
         blobs[1] = { blob: hexlify(blob), commitment: hexlify(commitment), proof: hexlify(proof) };
       }
       const BLOB_LIES: readonly (readonly [string, Part, Lies["replay"] & object])[] = [
-        ["a forged blob", "blob", ({ blobs }) => (blobs[1]!.blob = changed(blobs[1]!.blob))],
+        [
+          "a forged blob",
+          "blob",
+          ({ blobs }) => {
+            blobs[1]!.blob = changed(blobs[1]!.blob);
+          },
+        ],
         ["a forged blob with its own commitment and proof", "batch", forge],
-        ["another blob's proof", "blob", ({ blobs }) => (blobs[0]!.proof = blobs[1]!.proof)],
+        [
+          "another blob's proof",
+          "blob",
+          ({ blobs }) => {
+            blobs[0]!.proof = blobs[1]!.proof;
+          },
+        ],
         ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
       ];
       for (const [lie, part, change] of BLOB_LIES) {

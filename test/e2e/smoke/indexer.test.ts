@@ -52,7 +52,8 @@ describe("The index", () => {
     );
 
   before(async () => {
-    ({ indexer, home, remote } = scene = await startIndexerScene());
+    scene = await startIndexerScene();
+    ({ indexer, home, remote } = scene);
     await scene.settle();
   });
   afterEach(async () => {
@@ -330,7 +331,10 @@ describe("The index", () => {
       const response = await indexer.request("/stream", { headers });
       await meanwhile();
       let text = "";
-      for await (const chunk of response.body!) if (/data: .*\n\n/.test((text += Buffer.from(chunk).toString()))) break;
+      for await (const chunk of response.body!) {
+        text += Buffer.from(chunk).toString();
+        if (/data: .*\n\n/.test(text)) break;
+      }
       const [, id = "", data = ""] = /id: (.*)\ndata: (.*)/.exec(text) ?? [];
       return { id, sendId: (JSON.parse(data) as api.IndexedEvent).args.sendId };
     }

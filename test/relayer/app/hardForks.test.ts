@@ -79,7 +79,10 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     const end = new AbortController();
     const log = createLog({ operator: "one", level: "warn" }, { write: (line) => void lines.push(line) });
     results = rounds.shift() ?? [];
-    const sleep = async (): Promise<void> => (rounds.length === 0 ? end.abort() : void (results = rounds.shift()!));
+    const sleep = async (): Promise<void> => {
+      if (rounds.length === 0) end.abort();
+      else results = rounds.shift()!;
+    };
     await watchForks([chain], { log, metrics, clock: { ...systemClock, sleep } }, end.signal);
     return { metrics: await metrics.registry.metrics(), lines };
   }

@@ -29,8 +29,11 @@ describe("A rotation to a remote signing key", () => {
   const old = attesters()[0]!;
   const next = namedWallet("the next signing key");
   const keys = { signer: old.address, nextSigner: next.address };
-  let [endpoint, store, signer] = [] as unknown as [InProcessEndpoint, Store, RemoteSigner];
-  let [deployment, config] = [] as unknown as [Deployment, RelayerConfig];
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  let signer: RemoteSigner;
+  let deployment: Deployment;
+  let config: RelayerConfig;
 
   beforeEach(async () => {
     deployment = await loadFixture(deployRunningHome);

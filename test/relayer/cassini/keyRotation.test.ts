@@ -10,11 +10,15 @@ const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
 /** Carol never runs, so every quorum needs the signatures of Alice and Bob. */
 const OLD_SET = ["alice", "bob", "carol"];
+/** The same signers after Alice has rotated her key. */
 const NEW_SET = ["alice's next key", "bob", "carol"];
 
 describe("A relayer with two signing keys", () => {
-  let [here, there] = [] as unknown as [FakeChain, FakeChain];
-  let [alice, bob, signer] = [] as unknown as [Operator, Operator, RemoteSigner];
+  let here: FakeChain;
+  let there: FakeChain;
+  let alice: Operator;
+  let bob: Operator;
+  let signer: RemoteSigner;
   /** While this is set, no transaction reaches the remote chain. */
   let isCutOff: boolean;
 

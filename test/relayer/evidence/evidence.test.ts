@@ -222,12 +222,10 @@ describe("A relayer that sees a validator misbehave", () => {
       const s = N / 2n + 1n;
       const r = dataSlice(SigningKey.computePublicKey(toBeHex(1, 32)), 1, 33);
       let secret = (s + 2n * N - BigInt(digestOf(content))) % N;
-      for (
-        let [base, exponent] = [BigInt(r), N - 2n];
-        exponent > 0n;
-        [base, exponent] = [base ** 2n % N, exponent / 2n]
-      ) {
+      let base = BigInt(r);
+      for (let exponent = N - 2n; exponent > 0n; exponent /= 2n) {
         if (exponent % 2n === 1n) secret = (secret * base) % N;
+        base = base ** 2n % N;
       }
       const key = new Wallet(toBeHex(secret, 32));
       const operator = (await parts()).operators[0]!;

@@ -35,7 +35,9 @@ const STATEMENTS = {
 
 for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
   describe(`Slashing protection with a remote signer, for a ${kind}`, () => {
-    let [signer, store, sqlite] = [] as unknown as [RemoteSigner, Store, string];
+    let signer: RemoteSigner;
+    let store: Store;
+    let sqlite: string;
 
     beforeEach(async () => {
       sqlite = join(temporaryFolder("sign-once-"), "relayer.sqlite");

@@ -190,7 +190,8 @@ describe("A restore", () => {
   let file = "";
   let bytes = Buffer.alloc(0);
   before(async () => {
-    bytes = readFileSync((file = await backUp(installation().plan)));
+    file = await backUp(installation().plan);
+    bytes = readFileSync(file);
   });
 
   it("changes nothing if a different file, or a database's journal, is in the way", async () => {

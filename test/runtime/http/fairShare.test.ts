@@ -64,7 +64,8 @@ describe("FairCounter", () => {
   it("displaces nobody for a newcomer that would hold as much, and releases units only once", () => {
     const counter = new FairCounter({ total: 4, perAddress: 4, perClient: 4 });
     const take = (address: number, units: number) => counter.acquire(clientAt(address), () => expect.fail(), units);
-    const [release] = [take(1, 2), take(2, 2)];
+    const release = take(1, 2);
+    take(2, 2);
     expect(take(3, 2)).to.equal(undefined);
     release?.();
     release?.();

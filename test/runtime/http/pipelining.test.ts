@@ -7,7 +7,10 @@ import { MAX_PIPELINED, serializePipelinedRequests } from "../../../runtime/http
 
 describe("Pipelined requests", () => {
   let app: FastifyInstance;
-  beforeEach(() => serializePipelinedRequests((app = fastify({ forceCloseConnections: true }))));
+  beforeEach(() => {
+    app = fastify({ forceCloseConnections: true });
+    serializePipelinedRequests(app);
+  });
   afterEach(() => app.close());
 
   /** Sends requests at once, and returns what arrives until the connection closes. */

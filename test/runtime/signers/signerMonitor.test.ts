@@ -11,7 +11,9 @@ import { HEADER, TARGET, WALLET } from "./signerSamples";
 const { signal } = new AbortController();
 
 describe("The monitor of remote signers", () => {
-  let [signer, key, monitor] = [] as unknown as [RemoteSigner, RemoteKey, SignerMonitor];
+  let signer: RemoteSigner;
+  let key: RemoteKey;
+  let monitor: SignerMonitor;
   let metrics: SignerMetrics;
   let clock: HandClock;
   let lines: string[];

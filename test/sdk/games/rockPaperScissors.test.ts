@@ -14,7 +14,8 @@ import { codeOf } from "../../support/failures";
 import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 const NOTHING = "00".repeat(32);
-const [ONE, TWO] = ["11".repeat(32), "22".repeat(32)] as const;
+const ONE = "11".repeat(32);
+const TWO = "22".repeat(32);
 
 const read = (state: string): RockPaperScissorsView => rockPaperScissors.read(getBytes(state));
 

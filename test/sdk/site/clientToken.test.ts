@@ -23,7 +23,8 @@ function site(tokenStatus = 200) {
   };
   const failure = (error: string, status = 401) => Response.json({ error }, { status });
   const fetcher: Fetch = async (url, { method, headers, signal }) => {
-    const [path, token = ""] = [url.replace(ORIGIN, ""), headers.authorization?.replace("Bearer ", "")];
+    const path = url.replace(ORIGIN, "");
+    const token = headers.authorization?.replace("Bearer ", "") ?? "";
     signal.throwIfAborted();
     if (path.startsWith("/tokens") && tokenStatus !== 200) return failure("NO", tokenStatus);
     if (path === "/tokens/challenge") {

@@ -175,8 +175,11 @@ describe("A table in the seat lane", () => {
     "takes the public path at a site without a seat lane, and asks for a token only once",
     withPlayers(async (players) => {
       let asked = 0;
-      players.fetcher = async (url, init) =>
-        url.endsWith(SEATS_PATH) ? (asked++, Response.json({}, { status: 404 })) : fetch(url, init);
+      players.fetcher = async (url, init) => {
+        if (!url.endsWith(SEATS_PATH)) return fetch(url, init);
+        asked++;
+        return Response.json({}, { status: 404 });
+      };
       await players.sit();
       await players.play(0, 4, 1);
       expect([asked, players.subscribed]).to.deep.equal([2, 0]);

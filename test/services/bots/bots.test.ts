@@ -172,7 +172,8 @@ describe("The bots' tables on PostgreSQL", () => {
   after(() => engine.close().then(() => server.stop()));
 
   it("pass to one other process with their secrets when a lease ends, and the old one cannot write [BOTS-5]", async () => {
-    const [old, ...others] = [newProcess(), newProcess(), newProcess()];
+    const old = newProcess();
+    const others = [newProcess(), newProcess()] as const;
     await old.add(tableOf(1));
     const store = await old.storeOf("1");
     await store.put("seat", "secret");

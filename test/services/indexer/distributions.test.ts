@@ -9,7 +9,8 @@ import { runIndexer, type RunningIndexer } from "../../support/scenes/runningInd
 
 describe("The index of distributions", () => {
   let scene: Awaited<ReturnType<typeof deployDistributions>>;
-  let [endpoint, indexer] = [] as unknown as [InProcessEndpoint, RunningIndexer];
+  let endpoint: InProcessEndpoint;
+  let indexer: RunningIndexer;
   const declare = async (symbol: string, rows = [scene.free, scene.locked]) =>
     declaredHoldings((await (await scene.distributions.declare(symbol, rows)).wait())!.logs) as [Holding, Holding];
   async function create(symbol: string, holdings: Holding[]) {

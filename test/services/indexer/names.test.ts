@@ -8,7 +8,9 @@ import { deployHome } from "../../support/scenes/deployment";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 
 describe("The index of names", () => {
-  let [deployment, endpoint, indexer] = [] as unknown as [Deployment, InProcessEndpoint, RunningIndexer];
+  let deployment: Deployment;
+  let endpoint: InProcessEndpoint;
+  let indexer: RunningIndexer;
   let ada = "";
   let bob = "";
   const namesAs = async (account: string) => deployment.names!.connect(await ethers.getSigner(account));

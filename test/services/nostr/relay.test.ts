@@ -176,7 +176,9 @@ describe("The relay", () => {
     const inSight = (number: number) =>
       (JSON.parse(told.get(number)?.at(-1) ?? "") as number[][][])[1]?.map(([n]) => n);
     for (let number = 29; number >= 0; number--) place(number, number);
-    const [far] = [place(100, 1_000), place(101, 1_048), place(102, 951.9)];
+    const far = place(100, 1_000);
+    place(101, 1_048);
+    place(102, 951.9);
     await once(ticks, "tick");
     expect(inSight(0)).to.have.members(Array.from({ length: 24 }, (_, at) => at + 1));
     expect([inSight(100), told.has(102)]).to.deep.equal([[101], false]);

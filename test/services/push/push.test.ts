@@ -166,10 +166,8 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
 
       it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
-        const [last, ...earlier] = [
-          new PushDevice().target,
-          ...Array.from({ length: 6 }, () => new PushDevice().target),
-        ];
+        const last = new PushDevice().target;
+        const earlier = Array.from({ length: 6 }, () => new PushDevice().target);
         for (const [at, target] of [...earlier, last].entries()) await store.subscribe(AS_ADA, target, NOW + at);
         expect(await targetsOf(ADA)).to.have.deep.members([...earlier.slice(2), last]);
         await store.subscribe(AS_BOB, last, NOW + 10);

@@ -33,7 +33,6 @@ describe("The sponsor's forced transactions", () => {
         covers: async () => spent === 0n,
         spend: async (...[, , wei]: [0, 0, bigint]) => {
           spent += wei;
-          return spent;
         },
       },
     } as unknown as SponsorDeps);
@@ -55,7 +54,6 @@ describe("The sponsor's forced transactions", () => {
         monotonic: () => now,
         sleep: async (ms: number) => {
           now += ms;
-          return now;
         },
       };
       const config = { ...sponsorSettings.parse({}), stake: GWEI };

@@ -20,7 +20,9 @@ const { signal } = new AbortController();
 const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
 
 describe("The sponsor's quests on PostgreSQL", () => {
-  let [server, engine, db] = [] as unknown as [LocalPostgres, SqlEngine, SponsorDb];
+  let server: LocalPostgres;
+  let engine: SqlEngine;
+  let db: SponsorDb;
 
   before(async () => {
     server = await startPostgres();

@@ -47,8 +47,13 @@ describe("The sponsor", () => {
   /** Passes the sponsor's requests on to the sequencer, unless that is down for it. */
   const relay = fastify({ forceCloseConnections: true });
   let isDown = false;
-  let [layer2, endpoint, site] = [] as unknown as [RunningLayer2, InProcessEndpoint, SiteConfig];
-  let [api, client, rollup, vault] = [] as unknown as [SequencerApi, RollupClient, Rollup, RollupVault];
+  let layer2: RunningLayer2;
+  let endpoint: InProcessEndpoint;
+  let site: SiteConfig;
+  let api: SequencerApi;
+  let client: RollupClient;
+  let rollup: Rollup;
+  let vault: RollupVault;
   let sponsor: { readonly url: string; stop(): Promise<void> };
   let games: NonNullable<Deployment["games"]>;
   let chains: ReturnType<typeof hardhatChain>[];

@@ -16,7 +16,8 @@ describe("The sponsor's account", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
   before(async () => {
-    [endpoint, store] = [await startInProcessEndpoint(), await Store.open({ sqlite: ":memory:" })];
+    endpoint = await startInProcessEndpoint();
+    store = await Store.open({ sqlite: ":memory:" });
   });
   after(() => Promise.all([endpoint.stop(), store.close()]));
 

@@ -72,7 +72,8 @@ describe("A site's backup", () => {
     for (const stop of stops.splice(0)) await stop();
   };
   before(async () => {
-    [fixture, endpoint] = [await running(), await startInProcessEndpoint()];
+    fixture = await running();
+    endpoint = await startInProcessEndpoint();
   });
   after(() => endpoint.stop());
   afterEach(stopAll);

@@ -14,7 +14,8 @@ interface Call {
 }
 
 describe("The pages' proxy of a chain", () => {
-  let [web, node]: FastifyInstance[] = [];
+  let web: FastifyInstance | undefined;
+  let node: FastifyInstance | undefined;
   let now: number;
   /** Calls that reached the node. */
   let asked: number;

@@ -73,7 +73,6 @@ describe("An invitation", () => {
       let waiting: Promise<unknown> | undefined;
       await new Promise<void>((resolve) => {
         waiting = seek(bob, resolve);
-        return waiting;
       });
       for (const { account } of [ada, bob]) expect(await api.sessionsOf(account.index)).to.deep.equal([]);
       const { session: own } = await bob.account.openSession(bob.balance, {
@@ -134,7 +133,8 @@ describe("An invitation", () => {
       const store = { postgres: await postgres.createDatabase("invitations") };
       const sites = [await start({ store }), await start({ store }), await start({ store })] as const;
       try {
-        const [ada, ...guests] = [await sites[0].player(0), await sites[0].player(1), await sites[0].player(2)];
+        const ada = await sites[0].player(0);
+        const guests = [await sites[0].player(1), await sites[0].player(2)] as const;
         const socket = new WebSocket(`${sites[2].server.origin.replace("http", "ws")}/changes`);
         await once(socket, "open").then(() => socket.send(JSON.stringify([ada.address])));
         const accepted = new Promise((resolve) =>
@@ -161,7 +161,9 @@ describe("An invitation", () => {
 for (const kind of ["SQLite", "PostgreSQL"]) {
   describe(`The invitations in ${kind}`, () => {
     const clock = { time: 1, now: () => clock.time };
-    let [postgres, engine, store]: [LocalPostgres?, SqlEngine<InvitationTables>?, InvitationStore?] = [];
+    let postgres: LocalPostgres | undefined;
+    let engine: SqlEngine<InvitationTables> | undefined;
+    let store: InvitationStore | undefined;
     const create = async (host: string, address = host, seats = 2) =>
       (await store!.create({ id: `${++clock.time}`, host, language: "en", address }, { ...FREE, seats })).id;
     const rows = () => engine!.db.selectFrom("invitations").selectAll().orderBy("expires_at").execute();

@@ -18,7 +18,8 @@ function matchAll(players: readonly Player[], opponents: number, range: number):
 
 /** The model compares every player with every other one. */
 function matchByModel(players: readonly Player[], opponents: number, range: number): number[][] {
-  const [pool, matches]: [Set<Player>, number[][]] = [new Set(players), []];
+  const pool = new Set(players);
+  const matches: number[][] = [];
   for (const first of pool) {
     pool.delete(first);
     const gap = ({ rating }: Player): number => Math.abs(rating - first.rating);

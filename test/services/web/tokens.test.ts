@@ -24,7 +24,9 @@ const LOOPBACK = { host: "127.0.0.1", port: 0 };
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
 describe("Buying a client token", () => {
-  let [web, upstream, tokens] = [] as unknown as [FastifyInstance, FastifyInstance, Tokens];
+  let web: FastifyInstance;
+  let upstream: FastifyInstance;
+  let tokens: Tokens;
   const time = { now: 0, monotonic: 0 };
   const clock = { ...systemClock, now: () => time.now, monotonic: () => time.monotonic };
 

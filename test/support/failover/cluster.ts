@@ -72,7 +72,8 @@ export class Cluster implements LoadTarget {
     let found: SequencerNode | undefined;
     const isFound = async (): Promise<boolean> => {
       const serving = await Promise.all(among.map((node) => node.serves("/rollup")));
-      return (found = among[serving.indexOf(true)]) !== undefined;
+      found = among[serving.indexOf(true)];
+      return found !== undefined;
     };
     await until("a sequencer leads", isFound, { ...LONG_WAIT, details: () => this.describe() });
     return found!;

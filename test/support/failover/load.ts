@@ -92,7 +92,9 @@ export class Load {
       this.completed.set(player, count);
       const began = performance.now();
       let nonces = Array.from({ length: TRANSFERS_IN_REQUEST }, (_, at) => count * TRANSFERS_IN_REQUEST + at);
-      while ((nonces = await this.send(this.target.url, player, nonces)).length > 0) {
+      for (;;) {
+        nonces = await this.send(this.target.url, player, nonces);
+        if (nonces.length === 0) break;
         if (this.isStopped) return;
         await delay(THINK_MS);
       }
@@ -103,7 +105,7 @@ export class Load {
 
   private async doubleSpend(player: number): Promise<void> {
     // The amounts alternate, so that a new leader is also offered the transfer that its predecessor may have logged.
-    for (let [next, attempt] = [0, 0]; !this.isStopped; attempt++) {
+    for (let next = 0, attempt = 0; !this.isStopped; attempt++) {
       const nonce = next;
       for (const [at, { url }] of this.target.nodes.entries()) {
         // The request is not awaited. At a paused process, it waits in the socket until the process resumes.

@@ -21,18 +21,27 @@ import { NEVER, OPEN_TABLE, TIME, crypto, digests, forcedIn, sign } from "./ledg
 import { PLAYERS } from "./segmentGenerator";
 import { Twins, type Comparison } from "./twins";
 
-/** Players by number. The first three have accounts 1, 3 and 5 with balances 2, 4 and 6; the others serve as keys. */
+/** The player with account 1 and balance 2. */
 export const ALICE = 0;
+/** The player with account 3 and balance 4. */
 export const BOB = 1;
+/** The player with account 5 and balance 6. */
 export const CAROL = 2;
+/** A player without an account, who serves as a key. */
 export const DORA = 3;
+/** Another player without an account, who serves as a key. */
 export const EMIL = 4;
-/** Items of one kind: alice's ten, bob's maximum of a leaf, carol's five; an allowance of alice; a game; a market. */
+/** The leaf of Alice's ten swords. */
 export const SWORDS = 7;
+/** The leaf of Bob's swords, which holds the maximum amount. */
 export const MANY_SWORDS = 8;
+/** The leaf of Carol's five swords. */
 export const CAROLS_SWORDS = 9;
+/** The leaf of an allowance of Alice. */
 export const ALLOWANCE = 10;
+/** The leaf of a game. */
 export const GAME = 11;
+/** The leaf of a market. */
 export const MARKET = 12;
 /** The first leaf that a test adds. */
 export const NEXT = 13;

@@ -29,7 +29,6 @@ export function npmStart(args: readonly string[]): NpmStart {
   let hasExited = false;
   const exited = once(child, "close").then(() => {
     hasExited = true;
-    return hasExited;
   });
   return {
     pid: child.pid as number,

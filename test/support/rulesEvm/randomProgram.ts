@@ -59,7 +59,10 @@ class ProgramWriter {
     for (let count = 5 + this.random.below(STEPS); count > 0; count--) {
       while (this.height < 3) this.pushWord();
       let at = (this.random.below(1_000) / 1_000) * total;
-      const step = this.steps.find(([weight]) => (at -= weight) < 0);
+      const step = this.steps.find(([weight]) => {
+        at -= weight;
+        return at < 0;
+      });
       step?.[1]();
     }
     this.label();

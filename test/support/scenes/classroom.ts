@@ -39,7 +39,8 @@ export function playInOrder(movesOf: (seat: number) => readonly string[]): (view
   return ({ seat, due, position, isSending }, table) => {
     if (seat === undefined || position?.nonce === undefined) return;
     const { nonce } = position;
-    const move = movesOf(seat)[nonce - (first ??= nonce)];
+    first ??= nonce;
+    const move = movesOf(seat)[nonce - first];
     if (move !== undefined && due.includes(seat) && !isSending) void table.play({ move, nonce });
   };
 }

@@ -47,7 +47,10 @@ export class SeatScene {
     addRollupRoutes(routes, { ...VENUE, mode: "calldata", fastStakes: new Map(), sequencer, seats }, rate);
     const handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
     const calls: Partial<ThreadCalls> = {
-      request: (request) => routes.respond((this.forwarded++, structuredClone(request))),
+      request: (request) => {
+        this.forwarded++;
+        return routes.respond(structuredClone(request));
+      },
       catchUp: () => this.caughtUp,
       socketMessage: (...given) => handler.received(...given),
       socketClosed: (connection) => handler.closed(connection),
@@ -94,7 +97,8 @@ export const withSeats = (test: (seats: SeatScene) => Promise<void>) => () =>
     const seats = new SeatScene(scene);
     const stop = await seats.listen();
     try {
-      await seats.join(1, (seats.session = await seats.open()));
+      seats.session = await seats.open();
+      await seats.join(1, seats.session);
       await test(seats);
     } finally {
       await stop();

@@ -16,7 +16,9 @@ import { errorMessageOf, run, deployed, type TasksFixture } from "../support";
 
 const STAKE = parseEther("0.5");
 /** Accounts of the local network that play. */
-const [ALICE, BOB, CAROL] = ["7", "8", "9"] as const;
+const ALICE = "7";
+const BOB = "8";
+const CAROL = "9";
 
 /** Session 1 of tic-tac-toe, for half a BNB, joined by both. */
 async function begun(): Promise<TasksFixture> {

@@ -18,8 +18,12 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const RECEIVER = "0x2000000000000000000000000000000000000002";
 const PRICE = parseEther("0.25");
-/** By index: who made the game and sells, who buys, who looks on. */
-const [SELLER, BUYER, OTHER] = ["10", "11", "12"] as const;
+/** The account index of the game's developer, who sells. */
+const SELLER = "10";
+/** The account index of the buyer. */
+const BUYER = "11";
+/** The account index of an onlooker. */
+const OTHER = "12";
 
 interface MarketTasks extends TasksFixture {
   readonly games: GameContracts;

@@ -24,7 +24,12 @@ import { sessionContext } from "../../../sdk/layer2/terms";
 import { until } from "../../support/until";
 
 /** Accounts of the local network. */
-const [ALICE, BOB, CAROL, DAVE, ERIN, STAKER] = ["10", "11", "12", "13", "14", "15"] as const;
+const ALICE = "10";
+const BOB = "11";
+const CAROL = "12";
+const DAVE = "13";
+const ERIN = "14";
+const STAKER = "15";
 const TIC_TAC_TOE = "1";
 
 type Args = Readonly<Record<string, unknown>>;

@@ -49,10 +49,12 @@ describe("Watchdog", () => {
     const frame = (ms: number, meanwhile?: () => void): boolean => {
       watchdog.drew(clock.now);
       meanwhile?.();
-      return watchdog.barks((clock.now += ms));
+      clock.now += ms;
+      return watchdog.barks(clock.now);
     };
     expect([501, 500, 501, 501, 501].map((ms) => frame(ms))).to.deep.equal([false, false, false, true, false]);
-    expect(watchdog.barks((clock.now += 60_000))).to.equal(false);
+    clock.now += 60_000;
+    expect(watchdog.barks(clock.now)).to.equal(false);
     expect(frame(60_000, () => watchdog.reset())).to.equal(false);
   });
 });

@@ -12,8 +12,9 @@ import { deployMock } from "../mocks";
 const PACE_MS = 900;
 const MAX_CONCURRENT = 5;
 const RECLAIM_LOOK_MS = 4_000;
-/** Values for the first byte of a payload, which determines whether the receiver accepts the message or reverts. */
+/** The first byte of a payload that the receiver accepts. */
 const ACCEPT = 0;
+/** The first byte of a payload that makes the receiver revert. */
 const REVERT = 1;
 const PAYLOAD_BYTES = 24;
 

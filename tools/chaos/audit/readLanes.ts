@@ -27,8 +27,14 @@ export async function readAccumulators(source: LocalChain, target: LocalChain): 
   let resAcc = resultSeed(opposite(lane));
   const found = [acc, resAcc];
   for (const event of await laneHistory(source, lane)) {
-    if (event.kind === "message") found.push((acc = extend(acc, messageLeaf(event.message))));
-    if (event.kind === "result") found.push((resAcc = extend(resAcc, resultLeaf(event.record))));
+    if (event.kind === "message") {
+      acc = extend(acc, messageLeaf(event.message));
+      found.push(acc);
+    }
+    if (event.kind === "result") {
+      resAcc = extend(resAcc, resultLeaf(event.record));
+      found.push(resAcc);
+    }
   }
   const { outAcc, resAcc: last } = await source.deployment.gateway.laneState(lane.targetChainId);
   if (acc !== outAcc || resAcc !== last) {

@@ -37,7 +37,8 @@ export async function friends({ network, promises, signal }: Visit): Promise<Ste
     const text = `number ${++count}`;
     await ann.chat.send(bob.key, text);
     promises.add("message", text, [1, 1], async () => {
-      const other = await (newDevice ??= open(bob.ownerKey));
+      newDevice ??= open(bob.ownerKey);
+      const other = await newDevice;
       while (other.chat.state === "ready" && other.chat.hasEarlier) await other.chat.loadEarlier();
       return [bob, other].map(({ texts }) => texts().filter((each) => each === text).length);
     });

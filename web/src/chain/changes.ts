@@ -83,7 +83,7 @@ function listen(hasMissed: boolean): Promise<boolean> {
       clearTimeout(idleTimer);
       removeEventListener("offline", end);
       own.onmessage = null;
-      own.onclose = own.onmessage;
+      own.onclose = null;
       own.close();
       isLive.value = false;
       resolve(performance.now() - began > MAX_PAUSE_MS);

@@ -54,11 +54,9 @@ export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) =
 
 export const busyMessage = rejected("BUSY").message;
 
-/**
- * The maximum number of accounts listed per category (see `OwnerIndex.mainAccountsOf`), and the maximum number of
- * balances listed per account.
- */
+/** The maximum number of accounts listed per category (see `OwnerIndex.mainAccountsOf`). */
 const MAX_ACCOUNTS = 8;
+/** The maximum number of balances listed per account. */
 const MAX_BALANCES = 16;
 
 /**

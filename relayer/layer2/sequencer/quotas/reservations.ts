@@ -8,11 +8,9 @@ import { bucketsOf, type Quota } from "./quotas";
 
 /** The share of the L1 batch rate limit that all tables together may reserve. */
 const ALL = WHOLE_CLOCK / 2;
-/**
- * Thresholds on the total reserved capacity. Above `FREE`, only sponsored games and stakers get new reservations. Above
- * `SPONSORED`, only stakers do.
- */
+/** Above this total reserved capacity, only sponsored games and stakers get new reservations. */
 const FREE = 0.25 * WHOLE_CLOCK;
+/** Above this total reserved capacity, only stakers get new reservations. */
 const SPONSORED = 0.4 * WHOLE_CLOCK;
 /** The capacity that the anonymous clients at one IP address may reserve together. */
 const ANONYMOUS = 0.031 * WHOLE_CLOCK;

@@ -7,11 +7,9 @@ import type { StakeSource } from "../sequencerPorts";
 import type { Lent, LoanStore } from "../storage/loanStore";
 import { STAKED_CLOCK, type Quota } from "./quotas";
 
-/**
- * Limits on quota delegations: `MAX_OF_PARTY` per lender and per borrower, and `MAX_LOANS` in total. At the borrower
- * limit or the total limit, a larger delegation replaces the smallest one.
- */
+/** Maximum quota delegations per lender and per borrower. At a borrower's limit, a larger one replaces the smallest. */
 const MAX_OF_PARTY = 16;
+/** Maximum quota delegations in total. At this limit, a larger delegation replaces the smallest one. */
 const MAX_LOANS = 10_000;
 const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;

@@ -386,7 +386,8 @@ describe("Mutual", () => {
 
     it("pays a tax on the sender from the member's own balance, and not from another club's [COVER-1]", async () => {
       const token = await ethers.deployContract("TaxingERC20Mock", [await ethers.provider.getSigner(), 10_000]);
-      const [own] = [await clubIn(token, 0), await clubIn(token, 1)];
+      const own = await clubIn(token, 0);
+      await clubIn(token, 1);
       await token.setSurcharge(f.mutual, 5);
       await rejected(f.by(0).withdraw(own, 200, accountAt(0)), "AboveFreeBalance", 205, 200);
       await f.by(0).withdraw(own, 195, accountAt(0));

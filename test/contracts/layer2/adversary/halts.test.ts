@@ -17,8 +17,9 @@ import {
 import { NEVER, OPEN_TABLE, segmentOf } from "../../../support/layer2/ledger";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
-/** Sessions: a game that begins just before the halt, and one that waits for its second player. */
+/** The session of a game that begins just before the halt. */
 const RUNNING = 7;
+/** The session of a game that waits for its second player. */
 const WAITING = 8;
 const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
 const JOIN = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance, validUntil: NEVER } as const;

@@ -163,7 +163,8 @@ describe("a new node of a rollup", () => {
     // The same contract on a chain that began again: batch 0 is in another block.
     const file = new ReplicaFile({ ...options, directory: join(directory, "state") });
     const first = firstBatch({ number: 1n, timestamp: 1n });
-    const journal = (file.clear(), file.begin({ batch: first, hash: `0x${"ab".repeat(32)}` }));
+    file.clear();
+    const journal = file.begin({ batch: first, hash: `0x${"ab".repeat(32)}` });
     await journal.save();
     await file.close();
     expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], rejected: 1 });

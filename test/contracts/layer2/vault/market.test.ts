@@ -10,9 +10,11 @@ const bob = somebody(1);
 const artist = somebody(2).address;
 const MARKET = 6;
 const PRICE = 40_000n;
-/** 10 % and 2.5 % of two pieces, and the share of that fee for posting. */
+/** The royalty: 10 % of the price of two pieces. */
 const ROYALTY = 8_000n;
+/** The fee: 2.5 % of the price of two pieces. */
 const FEE = 2_000n;
+/** The share of the fee that is reserved for posting. */
 const RESERVED = 100n;
 
 /** Bob has bought two of alice's crowns; royalty and fee are in the market's leaf. */

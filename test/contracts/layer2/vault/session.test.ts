@@ -19,7 +19,10 @@ import { loadSharedFixture } from "../../../support/sharedFixture";
 const alice = somebody(0);
 const bob = somebody(1);
 const STAKE = 1_001n;
-const [BALANCES, ACCOUNTS, GAME_LEAF, SESSION] = [[2, 4], [1, 3], 5, 6] as const;
+const BALANCES = [2, 4] as const;
+const ACCOUNTS = [1, 3] as const;
+const GAME_LEAF = 5;
+const SESSION = 6;
 
 /** A session with the state of the scripted rules. Alice has opened it, and Bob has joined it if `joins` is true. */
 async function opened(state: string, joins: boolean, players = 2) {

@@ -20,7 +20,8 @@ describe("A holder who governs", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel({ stopsRelayers: true })]);
-    ({ page } = person = await newPerson(browser, local.webApp.url, "phone"));
+    person = await newPerson(browser, local.webApp.url, "phone");
+    page = person.page;
     await Promise.all([local.seed("governance", passSeconds), useWallet(page)]);
   });
   after(() => person.leave().finally(() => browser.close()));

@@ -18,4 +18,6 @@ async function open(deploymentFile: unknown): Promise<void> {
   console.log(account.index, sessions, ChannelClient, IndexedDbStore, nobleSignatures, ticTacToe);
 }
 
-void open({}).catch((error: unknown) => (document.body.textContent = String(error)));
+void open({}).catch((error: unknown) => {
+  document.body.textContent = String(error);
+});

@@ -30,8 +30,9 @@ import { Random } from "../../../support/random";
 const MINUTE = 60n;
 const HOUR = 3_600n;
 const DAY = 86_400n;
-/** `Rollup.MAX_CLOCK_LAG`; and `MAX_FORCED`, made small so that the queue is often behind. */
+/** `Rollup.MAX_CLOCK_LAG`. */
 const CLOCK_LAG = 15n * MINUTE;
+/** The rollup's `MAX_FORCED`, made small so that the queue is often behind. */
 const MAX_FORCED = 8;
 const SEEDS = 30;
 
@@ -43,11 +44,15 @@ const [PLAYER, OPPONENT, STRANGER, DEVICE, STOLEN] = [1, 2, 3, 4, 5].map(address
   Uint8Array,
   Uint8Array,
 ];
-/** Leaves: each owner has an account, and a balance behind it. */
+/** The leaf of the player's account. Each owner has an account, followed by a balance. */
 const ACCOUNT = 1;
+/** The leaf of the player's balance. */
 const BALANCE = 2;
+/** The leaf of the opponent's balance. */
 const OPPONENTS = 4;
+/** The leaf of the stranger's balance. */
 const STRANGERS = 6;
+/** The leaf of the game. */
 const GAME = 7;
 const DEVICE_SLOT = 1;
 const STOLEN_SLOT = 2;

@@ -251,7 +251,7 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     }
     for (const id of sampled) {
       const position = exact.positions.get(id)!;
-      const [, weight, from, to, integralFrom, integralTo] = [next(), next(), next(), next(), next(), next()];
+      const [, weight, from, to, integralFrom, integralTo] = Array.from({ length: 6 }, () => next());
       expectDeepEqual([weight, from, to], [position.weight, position.from, position.to]);
       this.expectIntegral(integralFrom!, difference(position.inverseFrom, NOTHING, SCALE));
       if (position.inverseTo === undefined) expect(integralTo).to.equal(0n);

@@ -41,8 +41,9 @@ const RUNS = seedsOf([
   ],
   [{ seed: 20, genesis: 14 }],
 ]).flat();
-/** Parts of a bond that an absence and an offence cost, in basis points. */
+/** The part of a bond that an absence costs, in basis points. */
 const MISSED_BPS = 1n;
+/** The part of a bond that an offence costs, in basis points. */
 const OFFENCE_BPS = 2_000n;
 const OPERATORS = 30;
 const MAX_ACTIVE_VALIDATORS = 21;

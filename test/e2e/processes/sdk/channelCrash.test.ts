@@ -93,7 +93,7 @@ describe("a participant that is killed at every point of storing and sending", (
       const newest = [...seen.keys()].map(BigInt).sort((a, b) => (a < b ? 1 : -1))[0];
       witness.check();
       if (newest !== undefined) {
-        const [signature] = [...(seen.get(`${newest}`) as Set<string>)];
+        const [signature] = seen.get(`${newest}`) as Set<string>;
         const known = stored.some(([version, own]) => version !== undefined && version === newest && own === signature);
         const isPast = record !== undefined && record.agreed.state.version > newest;
         expect(known || isPast, `version ${newest} is stored`).to.equal(true);

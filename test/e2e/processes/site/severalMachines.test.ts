@@ -58,7 +58,10 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
 
   async function ready(machine: string): Promise<void> {
     let last: Partial<SiteReport> = {};
-    const isReady = async () => (last = await report(machine)).ready === true;
+    const isReady = async () => {
+      last = await report(machine);
+      return last.ready === true;
+    };
     await until(`${machine} is ready`, isReady, { ...LONG_WAIT, details: () => last.reasons?.join("; ") ?? "" });
   }
 

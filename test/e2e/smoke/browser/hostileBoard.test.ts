@@ -20,7 +20,8 @@ import { meet, turn } from "../../browser/table";
 
 describe("A hostile board at a table with stakes", () => {
   let browser: Browser;
-  let [first, second] = [] as unknown as readonly [Page, Page];
+  let first: Page;
+  let second: Page;
   let attack = "";
   let foreign = "";
   let release: () => Promise<number>;

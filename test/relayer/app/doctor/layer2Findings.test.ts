@@ -13,9 +13,11 @@ import { accountOf } from "../../../support/localAccounts";
 import { writeRollupDeployment } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
-/** Accounts of the fixture. */
+/** The fixture's account of the sequencer. */
 const SEQUENCER = 1;
+/** An account that is bonded but not admitted. */
 const OTHER = 2;
+/** An account that is neither bonded nor admitted. */
 const STRANGER = 4;
 
 async function posted() {

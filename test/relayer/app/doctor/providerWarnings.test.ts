@@ -2,7 +2,9 @@ import { expect } from "chai";
 import { providerWarnings } from "../../../../relayer/app/doctor/providerWarnings";
 import { endpointOf, majorityOf, type GivenEndpoint } from "../../../../runtime/config/endpointRules";
 
-const [ONE, TWO, THREE] = ["https://one.test/a", "https://two.test", "https://three.test"] as const;
+const ONE = "https://one.test/a";
+const TWO = "https://two.test";
+const THREE = "https://three.test";
 
 function warns(chainId: bigint, ...given: readonly GivenEndpoint[]): boolean {
   const endpoints = given.map(endpointOf);

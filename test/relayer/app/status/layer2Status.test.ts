@@ -15,8 +15,9 @@ import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support
 import { accountOf } from "../../../support/localAccounts";
 import { writeDeploymentFile, writeRollupDeployment } from "../../../support/deploymentFile";
 
-/** Accounts of the fixture. */
+/** The fixture's account of the sequencer. */
 const SEQUENCER = 1;
+/** An account that is neither bonded nor admitted. */
 const STRANGER = 4;
 const CERTIFIED = 5n;
 

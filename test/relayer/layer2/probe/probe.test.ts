@@ -51,7 +51,11 @@ describe("the sequencer's probe", () => {
 
   it("fails on a cached response", async () => {
     let cached: unknown;
-    app.addHook("onSend", async ({ headers }, _reply, body) => (headers.authorization ? (cached ??= body) : body));
+    app.addHook("onSend", async ({ headers }, _reply, body) => {
+      if (!headers.authorization) return body;
+      cached ??= body;
+      return cached;
+    });
     servePing(key);
     const succeeds = await serve();
     expect([await succeeds(), await succeeds()]).to.deep.equal([true, false]);
@@ -89,7 +93,10 @@ describe("the outage monitor", () => {
     const lines = [] as { readonly level: string }[];
     const end = new AbortController();
     let now = 0;
-    const sleep = async (milliseconds: number): Promise<void> => void ((now += milliseconds) >= 60_000 && end.abort());
+    const sleep = async (milliseconds: number): Promise<void> => {
+      now += milliseconds;
+      if (now >= 60_000) end.abort();
+    };
     const errors = new Set<string | undefined>();
     const monitor: OutageMonitor = new OutageMonitor({
       metrics,

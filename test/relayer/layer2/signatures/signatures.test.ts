@@ -192,7 +192,9 @@ describe("signatures of the ledger", () => {
       },
     };
     const signers = new KnownSigners(counting, 2);
-    const [first, second, third] = [itemOf(0), itemOf(1), itemOf(2)] as const;
+    const first = itemOf(0);
+    const second = itemOf(1);
+    const third = itemOf(2);
     const stranger = player(5).address;
     signers.learn([first, second], [stranger, undefined]);
     expect(signers.recover(first.digest, second.signature)).not.to.equal(stranger);

@@ -8,7 +8,12 @@ describe("The queue of public messages", () => {
   let sent: string[];
 
   beforeEach(() => {
-    queue = new PublicQueue(() => new Promise((resolve) => (catchUp = resolve)));
+    queue = new PublicQueue(
+      () =>
+        new Promise((resolve) => {
+          catchUp = resolve;
+        }),
+    );
     sent = [];
   });
 

@@ -119,7 +119,8 @@ describe("Final blocks by the votes of BSC's validators", () => {
   it("follows epochs and proves every block where votes come late, and starts at any header", async () => {
     await mine(EPOCH_LENGTH);
     const chain = await reader();
-    const [running, starting] = [[], []] as [bigint[], bigint[]];
+    const running: bigint[] = [];
+    const starting: bigint[] = [];
     // The votes for the first epoch's header are three headers late, those for the second two.
     for (const blocks of [0, 1, 1, 1, 1, 1, 16, 1, 1, 1]) {
       if (blocks > 0) await mine(blocks);

@@ -326,7 +326,6 @@ describe("ChannelClient with its guard", () => {
       [alice.close(), alice.leaveChannel()].map((wait) =>
         wait.then(() => {
           isGone = true;
-          return isGone;
         }),
       ),
     );

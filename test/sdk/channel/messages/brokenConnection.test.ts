@@ -118,7 +118,10 @@ describe("ChannelClient: a connection that breaks", () => {
 
   it("carries two channels over one connection, and both go on after it broke", async () => {
     let broken: WebSocket | undefined;
-    const breaking: Wrap = (socket) => asItIs((broken = socket));
+    const breaking: Wrap = (socket) => {
+      broken = socket;
+      return asItIs(socket);
+    };
     const seats = await seated([asItIs, breaking], [channelOf(2), channelOf(2, 2n)]);
     const [first, second] = seats as [Party[], Party[]];
     const both = [first, second].map((parties) => parties.map(({ client }) => client));

@@ -8,6 +8,7 @@ import { systemClock } from "../../../../../runtime/systemClock";
 const CONNECTIONS = 4;
 /** Time for a connection or a response. For responses, it doubles with each repetition, to allow for large rows. */
 const TIMEOUT_MS = 3_000;
+/** The limit at which the time for a response stops doubling. */
 const MAX_TIMEOUT_MS = 60_000;
 const BACKOFF_MS = 50;
 const MAX_BACKOFF_MS = 500;
@@ -63,7 +64,8 @@ export class LogDatabase {
   ): Promise<readonly Row[]> {
     const { pool } = this;
     const client = await connect(pool, signal);
-    let [warning, isBroken]: [string | undefined, boolean] = [undefined, true];
+    let warning: string | undefined;
+    let isBroken = true;
     // If the wait for the synchronous replica is canceled, PostgreSQL reports a success with a warning. The SQLSTATE is
     // checked, because the severity is translated. Class 00 is for notices that are not warnings.
     const onNotice = ({

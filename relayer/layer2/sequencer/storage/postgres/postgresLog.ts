@@ -227,7 +227,8 @@ function* split(records: readonly Uint8Array[]): Generator<readonly Uint8Array[]
   let start = 0;
   let bytes = 0;
   for (const [at, record] of records.entries()) {
-    if ((bytes += record.length) < IMPORTED_FRAME_BYTES) continue;
+    bytes += record.length;
+    if (bytes < IMPORTED_FRAME_BYTES) continue;
     yield records.slice(start, at + 1);
     start = at + 1;
     bytes = 0;

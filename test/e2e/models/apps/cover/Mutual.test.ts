@@ -139,7 +139,9 @@ class Run {
   /** Does one act in both, and compares them. */
   async both(club: Club, model: () => boolean, send: () => Promise<unknown>): Promise<boolean> {
     const { mutual, token } = this.f;
-    await time.setNextBlockTimestamp((club.now = ++this.now));
+    this.now++;
+    club.now = this.now;
+    await time.setNextBlockTimestamp(this.now);
     const isDone = model();
     const label = `operation ${++this.operations}`;
     if (!isDone) return expect(send(), label).to.be.reverted.then(() => false);

@@ -80,9 +80,18 @@ const RULES = {
   lock: (_, own, amount) => {
     own.locked += amount;
   },
-  unlock: (_, own, amount) => (amount > own.locked ? "UnlockExceedsLocked" : void (own.locked -= amount)),
-  claim: (_, own) => (own.mined === 0n ? "NothingToTransfer" : void (own.mined = 0n)),
-  collect: (_, own) => (own.earned === 0n ? "NothingToTransfer" : void (own.earned = 0n)),
+  unlock: (_, own, amount) => {
+    if (amount > own.locked) return "UnlockExceedsLocked";
+    own.locked -= amount;
+  },
+  claim: (_, own) => {
+    if (own.mined === 0n) return "NothingToTransfer";
+    own.mined = 0n;
+  },
+  collect: (_, own) => {
+    if (own.earned === 0n) return "NothingToTransfer";
+    own.earned = 0n;
+  },
 } satisfies Record<string, (model: Model, own: Account, amount: bigint, payee: Account) => string | void>;
 const KINDS = ["pay", "pay", "pay", "fund", "lock", "unlock", "unlock", "claim", "collect"] as const;
 

@@ -244,7 +244,9 @@ describe("The seat lane", () => {
       const path = `/rollup/sessions/${seats.session.index}`;
       let release = (): void => undefined;
       seats.forwarded = 0;
-      seats.caughtUp = new Promise((resolve) => (release = resolve));
+      seats.caughtUp = new Promise((resolve) => {
+        release = resolve;
+      });
       const flood = Array.from({ length: 40 }, () => seats.send(path));
       await Promise.all(Array.from({ length: 64 }, () => connect(seats)));
       await Promise.all(Array.from({ length: 4 }, () => connect(seats, opponent)));

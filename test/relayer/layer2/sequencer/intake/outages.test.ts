@@ -40,11 +40,12 @@ describe("the grace period", () => {
       reachability.record(each(second, timeouts));
       const header = { time: BigInt(second), queueTime: BigInt(second), movesHalt: NO_HALT };
       if (!reachability.isReachable) timeouts.suspend();
-      else
+      else {
         await timeouts.round(header, async () => {
           at = second;
           return { hash: undefined, rejected: rejected("BUSY") };
         });
+      }
     }
     return at;
   }

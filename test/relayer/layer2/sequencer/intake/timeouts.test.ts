@@ -81,7 +81,6 @@ describe("the sequencer's own time-outs", () => {
     const timeouts = await overdue(10_000);
     await round(timeouts, DEADLINE + 1n, "RULES_REJECTED", () => {
       clock = { now: 2_000_000, monotonic: 11_000 };
-      return clock;
     });
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });

@@ -52,7 +52,9 @@ describe("reservations", () => {
         isSponsored: true,
         stakes: [],
       });
-      return offer !== undefined && (reservations.book(i, offer), true);
+      if (offer === undefined) return false;
+      reservations.book(i, offer);
+      return true;
     });
     expect([booked.indexOf(false), fill({ source: "school", isSponsored: true })]).to.deep.equal([40, 0]);
   });

@@ -29,7 +29,8 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     await session.close();
     ({ session } = await beginSession(store));
     expect(await session.acquire()).to.equal(true);
-    return textsOf((log = await openLog(session)));
+    log = await openLog(session);
+    return textsOf(log);
   }
 
   /** Adds a checkpoint, and waits until it is stored. */

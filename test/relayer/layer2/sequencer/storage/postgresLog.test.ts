@@ -35,7 +35,8 @@ describe("the sequencer's log in PostgreSQL", () => {
   let cleanups: (() => unknown)[];
 
   beforeEach(() => {
-    [scope, cleanups] = [randomUUID(), []];
+    scope = randomUUID();
+    cleanups = [];
   });
   afterEach(async () => {
     for (const cleanup of cleanups.toReversed()) await cleanup();
